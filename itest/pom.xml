@@ -140,6 +140,8 @@
           <!-- Four classes at a time, since they wait more than they work. Each JVM has its own ports and shared node. -->
           <forkCount>${gregor.it.forks}</forkCount>
           <reuseForks>true</reuseForks>
+          <!-- ClusterIT takes longest, and comes first in this order. -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <gregor.it.fork>${surefire.forkNumber}</gregor.it.fork>
             <gregor.version>${project.version}</gregor.version>

@@ -282,6 +282,11 @@ public final class GregorProcess implements AutoCloseable {
         return home;
     }
 
+    /** The process of the latest start. */
+    public Process process() {
+        return process;
+    }
+
     public long pid() {
         return process.pid();
     }

@@ -122,7 +122,8 @@ public final class SharedNode {
                 .doesNotContain(".jar", "io.gregor."));
     }
 
-    private static void deleteSettings(Admin admin, String brokerId, ConfigSource source)
+    /** Deletes the dynamic settings of a broker or, with an empty id, the defaults of the cluster. */
+    static void deleteSettings(Admin admin, String brokerId, ConfigSource source)
             throws ExecutionException, InterruptedException {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, brokerId);
         List<AlterConfigOp> deletions =

@@ -30,7 +30,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Clients of a node with {@link DirectoryStorage}, and what they know of its topics. Owned by the test thread. */
-final class TieredClients implements AutoCloseable {
+public final class TieredClients implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** The number of records per topic, which fill two and a half segments. */
@@ -38,7 +38,7 @@ final class TieredClients implements AutoCloseable {
 
     static final long FIRST_MS = System.currentTimeMillis() - 1_000_000;
 
-    static final Map<String, String> TIERED = Map.of(
+    public static final Map<String, String> TIERED = Map.of(
             "remote.storage.enable", "true",
             "segment.bytes", "1048576",
             "local.retention.bytes", "1",
@@ -60,7 +60,7 @@ final class TieredClients implements AutoCloseable {
     }
 
     /** Writes the plugin to {@code deploy/}. Returns the node settings that enable it, with short intervals. */
-    static List<String> deploy(Path home) throws IOException {
+    public static List<String> deploy(Path home) throws IOException {
         PluginJar.named("io.gregor.itest.tiered", "1.0.0")
                 .imports(
                         "org.apache.kafka.common",

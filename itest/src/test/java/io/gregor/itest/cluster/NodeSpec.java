@@ -1,0 +1,27 @@
+package io.gregor.itest.cluster;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a node of a {@link Cluster} is made of. Immutable.
+ *
+ * @param port the plaintext port of a broker's clients, or the controller's port
+ * @param settings a complete configuration as {@code key=value}; of two values for a key the later is in effect
+ */
+public record NodeSpec(int id, Path home, int port, List<Path> logDirs, List<String> settings) {
+    public boolean isController() {
+        return id == Cluster.CONTROLLER;
+    }
+
+    /** The same node with more settings. */
+    public NodeSpec with(List<String> more) {
+        return new NodeSpec(
+                id,
+                home,
+                port,
+                logDirs,
+                Stream.concat(settings.stream(), more.stream()).toList());
+    }
+}
