@@ -2,6 +2,8 @@ package io.gregor.replication.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.storage.Logs;
+import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.Partitions;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

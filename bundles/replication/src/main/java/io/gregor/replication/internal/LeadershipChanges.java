@@ -1,6 +1,12 @@
 package io.gregor.replication.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.replication.internal.logdir.DirectoryAssignments;
+import io.gregor.replication.internal.logdir.DirectoryMoves;
+import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.Partitions;
+import io.gregor.replication.internal.partition.ReplicaMetrics;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.gregor.replication.internal;
 
 import io.gregor.internal.node.EngineThread;
+import io.gregor.replication.internal.partition.Partition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

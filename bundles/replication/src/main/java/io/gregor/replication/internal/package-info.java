@@ -1,7 +1,6 @@
 /**
- * The partitions that this broker leads and follows: appends, reads, purgatories, ISR and leadership changes, and log
- * directory moves. Start at {@code ReplicaManager}. Log files belong to the storage bundle, requests and responses to
- * the handlers.
+ * Joins the parts of replication and applies metadata changes to them. Start at {@code ReplicaManager}. Log files
+ * belong to the storage bundle, requests and responses to the handlers.
  */
 @NullMarked
 package io.gregor.replication.internal;

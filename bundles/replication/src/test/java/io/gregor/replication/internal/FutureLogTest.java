@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.storage.Logs;
+import io.gregor.replication.internal.logdir.CopyBuffer;
+import io.gregor.replication.internal.logdir.DirectoryAssignments;
+import io.gregor.replication.internal.logdir.DirectoryMove;
+import io.gregor.replication.internal.logdir.ReplicaAlterLogDirsThread;
+import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.PartitionTruncations;
 import io.gregor.testing.Fake;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -6,6 +6,8 @@ import static io.gregor.replication.internal.TestRecords.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.Partitions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

@@ -1,5 +1,6 @@
 package io.gregor.replication.internal;
 
+import io.gregor.replication.internal.partition.Partition;
 import java.lang.reflect.Field;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 

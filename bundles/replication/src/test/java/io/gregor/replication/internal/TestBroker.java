@@ -6,6 +6,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.storage.Logs;
+import io.gregor.replication.internal.partition.Partition;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import java.io.File;

@@ -1,0 +1,380 @@
+package io.gregor.replication.internal.partition;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.server.log.remote.TopicPartitionLog;
+import org.apache.kafka.server.partition.PartitionListener;
+import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
+import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpoints;
+import org.apache.kafka.storage.internals.log.LogOffsetsListener;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One partition with a replica on this broker: its log, leader and listeners. Leadership changes hold the write lock.
+ * Appends and reads hold the read lock, so they never span a leadership change. Shared: any thread.
+ *
+ * <pre>
+ *   created ──▶ leader ◀──▶ follower ──▶ deleted
+ *                  └───────────┴───────▶ offline   (its log directory failed; a new object may follow)
+ * </pre>
+ */
+public final class Partition implements TopicPartitionLog {
+    private static final Logger LOGGER = LoggerFactory.getLogger("state.change.logger");
+    private static final int UNCHECKED_EPOCH = -1;
+
+    private final BrokerContext broker;
+    private final TopicPartition topicPartition;
+    private final Uuid topicId;
+    private final TopicPartitionOperationKey key;
+    private final InSyncReplicas replicas;
+    private final List<PartitionListener> listeners = new CopyOnWriteArrayList<>();
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+
+    /** Guarded by the read-write lock. */
+    private long truncations;
+
+    private volatile Leadership leadership = Leadership.UNKNOWN;
+    private volatile @Nullable UnifiedLog log;
+    private volatile @Nullable UnifiedLog futureLog;
+    private volatile boolean offline;
+    private volatile boolean failed;
+
+    public Partition(BrokerContext broker, TopicPartition topicPartition, Uuid topicId) {
+        this.broker = broker;
+        this.topicPartition = topicPartition;
+        this.topicId = topicId;
+        this.key = new TopicPartitionOperationKey(topicPartition);
+        this.replicas = new InSyncReplicas(broker.id(), topicPartition, broker.metadata());
+    }
+
+    public BrokerContext broker() {
+        return broker;
+    }
+
+    @Override
+    public TopicPartition topicPartition() {
+        return topicPartition;
+    }
+
+    public Uuid topicId() {
+        return topicId;
+    }
+
+    /** The purgatory key of this partition. */
+    public TopicPartitionOperationKey key() {
+        return key;
+    }
+
+    public InSyncReplicas replicas() {
+        return replicas;
+    }
+
+    public Leadership leadership() {
+        return leadership;
+    }
+
+    /** Whether its log directory has failed. */
+    public boolean isOffline() {
+        return offline;
+    }
+
+    /** Whether the latest metadata change could not be applied, although the log directory is online. */
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    /** Held by operations that must not span a leadership change. */
+    public Lock readLock() {
+        return lock.readLock();
+    }
+
+    /** Held while leadership or replicas change. */
+    public Lock writeLock() {
+        return lock.writeLock();
+    }
+
+    /** Sets the partition epoch from an AlterPartition response. The caller holds the write lock. */
+    void confirmed(int partitionEpoch) {
+        leadership = leadership.confirmed(partitionEpoch);
+    }
+
+    /** How often the log was truncated. The caller holds the read or the write lock. */
+    public long truncations() {
+        return truncations;
+    }
+
+    /** The caller holds the write lock. */
+    void countTruncation() {
+        truncations++;
+    }
+
+    /** The log, if there is one. */
+    public @Nullable UnifiedLog log() {
+        return log;
+    }
+
+    @Override
+    public Optional<UnifiedLog> unifiedLog() {
+        return Optional.ofNullable(log);
+    }
+
+    /** The log, if this broker leads. */
+    public @Nullable UnifiedLog leaderLog() {
+        return leadership.isLocal() ? log : null;
+    }
+
+    /**
+     * Returns the log after checking the client's leader epoch and this broker's role, or throws the error for the
+     * client.
+     *
+     * @param currentLeaderEpoch the client's leader epoch; -1 skips the check
+     */
+    public UnifiedLog logFor(int currentLeaderEpoch, boolean onlyLeader) {
+        Leadership now = leadership;
+        UnifiedLog found = log;
+        Errors error = errorFor(now, currentLeaderEpoch, onlyLeader, found);
+        if (error != Errors.NONE || found == null) {
+            throw error.exception("no " + (onlyLeader ? "leader" : "replica") + " for partition=" + topicPartition
+                    + " leaderEpoch=" + currentLeaderEpoch + ": the leader is " + now.leaderId()
+                    + " with leaderEpoch=" + now.leaderEpoch());
+        }
+        return found;
+    }
+
+    private static Errors errorFor(Leadership now, int requested, boolean onlyLeader, @Nullable UnifiedLog log) {
+        if (requested != UNCHECKED_EPOCH && requested != now.leaderEpoch()) {
+            return requested < now.leaderEpoch() ? Errors.FENCED_LEADER_EPOCH : Errors.UNKNOWN_LEADER_EPOCH;
+        }
+        return (onlyLeader && !now.isLocal()) || log == null ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
+    }
+
+    /**
+     * Becomes the leader, or applies a replica change as the leader. Creates the log if needed.
+     *
+     * @return whether this broker was not the leader before
+     */
+    public boolean makeLeader(
+            PartitionRegistration registration, boolean isNew, OffsetCheckpoints checkpoints, Uuid directory) {
+        boolean advanced;
+        boolean isNewLeader;
+        lock.writeLock().lock();
+        try {
+            if (isStale(registration)) {
+                return false;
+            }
+            failed = false;
+            isNewLeader = !leadership.isLocal();
+            replicas.lead(registration);
+            UnifiedLog leaderLog = ensureLog(isNew, checkpoints, directory);
+            long epochStart = leadership.epochStartOffset();
+            if (registration.leaderEpoch > leadership.leaderEpoch()) {
+                epochStart = leaderLog.logEndOffset();
+                leaderLog.assignEpochStartOffset(registration.leaderEpoch, epochStart);
+                replicas.startEpoch(broker.time().milliseconds(), epochStart, isNewLeader);
+                logLeader(registration, epochStart, leaderLog);
+            }
+            leadership = Leadership.leader(registration, epochStart);
+            advanced = PartitionAppends.advanceHighWatermark(this, leaderLog);
+        } finally {
+            lock.writeLock().unlock();
+        }
+        if (advanced) {
+            broker.purgatories().highWatermarkMoved(key);
+        }
+        return isNewLeader;
+    }
+
+    /**
+     * Becomes a follower, possibly without a leader. Creates the log if needed.
+     *
+     * @return whether the leader epoch is new
+     */
+    public boolean makeFollower(
+            PartitionRegistration registration, boolean isNew, OffsetCheckpoints checkpoints, Uuid directory) {
+        lock.writeLock().lock();
+        try {
+            if (isStale(registration)) {
+                return false;
+            }
+            failed = false;
+            boolean isNewEpoch = registration.leaderEpoch > leadership.leaderEpoch();
+            leadership = Leadership.follower(registration);
+            replicas.follow(registration);
+            UnifiedLog followerLog = ensureLog(isNew, checkpoints, directory);
+            if (isNewEpoch) {
+                LOGGER.info(
+                        "follower starts: partition={} topicId={} leader={} leaderEpoch={} partitionEpoch={} offset={} highWatermark={}",
+                        topicPartition,
+                        topicId,
+                        registration.leader,
+                        registration.leaderEpoch,
+                        registration.partitionEpoch,
+                        followerLog.logEndOffset(),
+                        followerLog.highWatermark());
+            }
+            return isNewEpoch;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private boolean isStale(PartitionRegistration registration) {
+        if (registration.partitionEpoch >= leadership.partitionEpoch()) {
+            return false;
+        }
+        LOGGER.info(
+                "stale change skipped: partition={} topicId={} partitionEpoch={} known={}",
+                topicPartition,
+                topicId,
+                registration.partitionEpoch,
+                leadership.partitionEpoch());
+        return true;
+    }
+
+    private void logLeader(PartitionRegistration registration, long epochStart, UnifiedLog leaderLog) {
+        LOGGER.info(
+                "leader starts: partition={} topicId={} leaderEpoch={} partitionEpoch={} offset={} highWatermark={} {} previousLeader={} previousLeaderEpoch={}",
+                topicPartition,
+                topicId,
+                registration.leaderEpoch,
+                registration.partitionEpoch,
+                epochStart,
+                leaderLog.highWatermark(),
+                replicas,
+                leadership.leaderId(),
+                leadership.leaderEpoch());
+    }
+
+    private UnifiedLog ensureLog(boolean isNew, OffsetCheckpoints checkpoints, Uuid directory) {
+        UnifiedLog existing = log;
+        if (existing == null) {
+            existing = new PartitionLogOpener(broker, topicPartition, topicId)
+                    .open(isNew, checkpoints, directory, new HighWatermarkRelay());
+            log = existing;
+        }
+        return existing;
+    }
+
+    /** Replaces the current log with the future log. The caller holds the write lock. */
+    public void replaceLog(UnifiedLog promoted) {
+        promoted.setLogOffsetsListener(new HighWatermarkRelay());
+        log = promoted;
+    }
+
+    /** Sets the log that a move is copying to; null when the move has finished. */
+    public void setFutureLog(@Nullable UnifiedLog target) {
+        futureLog = target;
+    }
+
+    /** The lowest log start offset among the leader, its future log and its live followers. */
+    public long lowWatermark(UnifiedLog leaderLog) {
+        UnifiedLog target = futureLog;
+        long lowest = replicas.lowWatermark(leaderLog.logStartOffset());
+        return target == null ? lowest : Math.min(lowest, target.logStartOffset());
+    }
+
+    /** The replica was deleted: no append and no read touches the log from now on. */
+    public void delete() {
+        leave(false, listener -> listener.onDeleted(topicPartition));
+    }
+
+    /** A change in this leader epoch could not be applied. A leader of an earlier epoch resigns. */
+    public void markFailed(int leaderEpoch) {
+        boolean resigns;
+        lock.writeLock().lock();
+        try {
+            failed = true;
+            resigns = leadership.isLocal() && leadership.leaderEpoch() < leaderEpoch;
+            if (resigns) {
+                leadership = leadership.gone();
+                replicas.clear();
+            }
+        } finally {
+            lock.writeLock().unlock();
+        }
+        if (resigns) {
+            notifyBecomingFollower();
+        }
+    }
+
+    /** The replica's log directory has failed. */
+    public void markOffline() {
+        leave(true, listener -> listener.onFailed(topicPartition));
+    }
+
+    private void leave(boolean isOffline, Consumer<PartitionListener> notification) {
+        List<PartitionListener> notified;
+        lock.writeLock().lock();
+        try {
+            offline = isOffline;
+            failed = false;
+            leadership = leadership.gone();
+            replicas.clear();
+            log = null;
+            notified = List.copyOf(listeners);
+            listeners.clear();
+        } finally {
+            lock.writeLock().unlock();
+        }
+        notifyEach(notified, notification);
+    }
+
+    private void notifyEach(List<PartitionListener> notified, Consumer<PartitionListener> notification) {
+        for (PartitionListener listener : notified) {
+            try {
+                notification.accept(listener);
+            } catch (RuntimeException e) {
+                LOGGER.error("partition listener failed: partition={}", topicPartition, e);
+            }
+        }
+    }
+
+    /** Notifies the listeners that this broker has become a follower. */
+    public void notifyBecomingFollower() {
+        notifyEach(listeners, listener -> listener.onBecomingFollower(topicPartition));
+    }
+
+    /** Adds a listener; returns false if the replica is deleted or offline. */
+    public boolean watch(PartitionListener listener) {
+        lock.readLock().lock();
+        try {
+            if (log == null) {
+                return false;
+            }
+            listeners.add(listener);
+            return true;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    public void unwatch(PartitionListener listener) {
+        listeners.remove(listener);
+    }
+
+    @Override
+    public String toString() {
+        return "partition=" + topicPartition + " topicId=" + topicId + " " + leadership + " " + replicas;
+    }
+
+    /** Passes the log's high watermark updates to the partition's listeners. Shared: any thread. */
+    private final class HighWatermarkRelay implements LogOffsetsListener {
+        @Override
+        public void onHighWatermarkUpdated(long offset) {
+            for (PartitionListener listener : listeners) {
+                listener.onHighWatermarkUpdated(topicPartition, offset);
+            }
+        }
+    }
+}

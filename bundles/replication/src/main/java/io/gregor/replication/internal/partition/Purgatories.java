@@ -1,0 +1,128 @@
+package io.gregor.replication.internal.partition;
+
+import io.gregor.internal.replication.TicklessTimer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.server.purgatory.DelayedDeleteRecords;
+import org.apache.kafka.server.purgatory.DelayedOperation;
+import org.apache.kafka.server.purgatory.DelayedOperationPurgatory;
+import org.apache.kafka.server.purgatory.DelayedProduce;
+import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
+
+/**
+ * The purgatories of the operations that wait for a partition. Callers must not hold a partition lock, because a
+ * completing operation reads and responds on the calling thread. Shared: any thread.
+ */
+public final class Purgatories implements AutoCloseable {
+    private final List<TicklessTimer> timers = new ArrayList<>();
+    private final DelayedOperationPurgatory<DelayedProduce> produces;
+    private final DelayedOperationPurgatory<DelayedOperation> fetches;
+    private final DelayedOperationPurgatory<DelayedDeleteRecords> deletions;
+    private final List<DelayedOperationPurgatory<?>> leaderPurgatories = new CopyOnWriteArrayList<>();
+    private final List<DelayedOperationPurgatory<?>> unused = new ArrayList<>();
+    private final List<Consumer<TopicPartitionOperationKey>> listeners = new CopyOnWriteArrayList<>();
+
+    /** A purge interval is the number of completed operations that a purgatory keeps before it purges them. */
+    public Purgatories(int brokerId, int producePurgeInterval, int fetchPurgeInterval, int deletePurgeInterval) {
+        produces = purgatory("Produce", brokerId, producePurgeInterval);
+        fetches = purgatory("Fetch", brokerId, fetchPurgeInterval);
+        deletions = purgatory("DeleteRecords", brokerId, deletePurgeInterval);
+    }
+
+    private <T extends DelayedOperation> DelayedOperationPurgatory<T> purgatory(
+            String name, int brokerId, int purgeInterval) {
+        TicklessTimer timer = new TicklessTimer(name);
+        timers.add(timer);
+        return new DelayedOperationPurgatory<>(name, timer, brokerId, purgeInterval, true, true);
+    }
+
+    /**
+     * Adds a purgatory that is checked when this broker stops leading a partition. Call it before any operation is
+     * delayed.
+     */
+    public <T extends DelayedOperation> DelayedOperationPurgatory<T> newLeaderPurgatory(
+            String name, int brokerId, int purgeInterval) {
+        DelayedOperationPurgatory<T> added = purgatory(name, brokerId, purgeInterval);
+        leaderPurgatories.add(added);
+        return added;
+    }
+
+    /** Registers the metrics of a purgatory that Kafka has but this broker does not use. It has no thread. */
+    public void registerUnused(String name, int brokerId) {
+        unused.add(new DelayedOperationPurgatory<>(name, new TicklessTimer(name), brokerId, 0, false, false));
+    }
+
+    public DelayedOperationPurgatory<DelayedProduce> produces() {
+        return produces;
+    }
+
+    public DelayedOperationPurgatory<DelayedOperation> fetches() {
+        return fetches;
+    }
+
+    public DelayedOperationPurgatory<DelayedDeleteRecords> deletions() {
+        return deletions;
+    }
+
+    /** Adds a listener for high watermark advances and lost leadership. Returns an action that removes it. */
+    public Runnable whenVisible(Consumer<TopicPartitionOperationKey> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    private void notifyListeners(TopicPartitionOperationKey key) {
+        for (Consumer<TopicPartitionOperationKey> listener : listeners) {
+            listener.accept(key);
+        }
+    }
+
+    /** Tries to complete the operations that wait for the high watermark. */
+    public void highWatermarkMoved(TopicPartitionOperationKey key) {
+        produces.checkAndComplete(key);
+        fetches.checkAndComplete(key);
+        deletions.checkAndComplete(key);
+        notifyListeners(key);
+    }
+
+    /** Tries to complete the deletions, which wait for the low watermark. */
+    public void lowWatermarkMoved(TopicPartitionOperationKey key) {
+        deletions.checkAndComplete(key);
+    }
+
+    /** Tries to complete follower fetches, which wait for the log end offset. */
+    public void logEndMoved(TopicPartitionOperationKey key) {
+        fetches.checkAndComplete(key);
+    }
+
+    /** Completes the delayed operations of a partition that this broker no longer leads. */
+    public void leadershipLost(TopicPartitionOperationKey key) {
+        produces.checkAndComplete(key);
+        fetches.checkAndComplete(key);
+        deletions.checkAndComplete(key);
+        leaderPurgatories.forEach(purgatory -> purgatory.checkAndComplete(key));
+        notifyListeners(key);
+    }
+
+    @Override
+    public void close() {
+        timers.forEach(TicklessTimer::wake);
+        try {
+            fetches.shutdown();
+            produces.shutdown();
+            deletions.shutdown();
+            for (DelayedOperationPurgatory<?> purgatory : leaderPurgatories) {
+                purgatory.shutdown();
+            }
+            for (DelayedOperationPurgatory<?> purgatory : unused) {
+                purgatory.shutdown();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            throw new KafkaException("purgatories could not be shut down", e);
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package io.gregor.replication.internal.request;
+
+import com.yammer.metrics.core.Meter;
+import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.IsrUpdater;
+import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.PartitionReads;
+import io.gregor.replication.internal.partition.PartitionReads.FollowerRead;
+import io.gregor.replication.internal.partition.Partitions;
+import io.gregor.replication.internal.partition.ReplicaMetrics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.FencedLeaderEpochException;
+import org.apache.kafka.common.errors.InconsistentTopicIdException;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.UnknownLeaderEpochException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
+import org.apache.kafka.server.storage.log.FetchParams;
+import org.apache.kafka.server.storage.log.FetchPartitionData;
+import org.apache.kafka.storage.internals.log.FetchDataInfo;
+import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
+import org.apache.kafka.storage.internals.log.LogReadInfo;
+import org.apache.kafka.storage.internals.log.LogReadResult;
+import org.apache.kafka.storage.internals.log.RemoteStorageFetchInfo;
+import org.apache.kafka.storage.log.metrics.BrokerTopicMetrics;
+import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads records for fetch requests. A fetch with too few bytes waits in the purgatory. Shared: any thread. */
+public final class FetchReader {
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.Fetches");
+
+    private final BrokerContext broker;
+    private final Partitions partitions;
+    private final IsrUpdater isrUpdater;
+    private final @Nullable RemoteReads remote;
+    private final BrokerTopicStats topicStats;
+    private final Meter expiredConsumers;
+    private final Meter expiredFollowers;
+
+    public FetchReader(BrokerContext broker, Partitions partitions, IsrUpdater isrUpdater, ReplicaMetrics metrics) {
+        this.broker = broker;
+        this.isrUpdater = isrUpdater;
+        this.partitions = partitions;
+        this.remote = broker.remote() == null ? null : new RemoteReads(broker.remote(), broker, partitions);
+        this.topicStats = broker.logs().topicStats();
+        this.expiredConsumers = metrics.expiredConsumerFetches();
+        this.expiredFollowers = metrics.expiredFollowerFetches();
+    }
+
+    /** Completes the fetch or delays it. Returns an action that completes a delayed fetch early, otherwise null. */
+    public @Nullable Runnable fetch(
+            FetchParams params, List<PartitionFetch> requested, Consumer<List<FetchPartitionData>> done) {
+        List<LogReadResult> results = read(params, requested, params.isFromFollower());
+        boolean settled = params.maxWaitMs <= 0 || requested.isEmpty();
+        boolean isRemote = false;
+        long bytes = 0;
+        for (int i = 0; i < results.size(); i++) {
+            LogReadResult result = results.get(i);
+            isRemote |= result.info().delayedRemoteStorageFetch.isPresent();
+            markRequest(requested.get(i).partition().topic());
+            settled |= result.error() != Errors.NONE || result.divergingEpoch().isPresent();
+            bytes += result.info().records.sizeInBytes();
+        }
+        if (isRemote && remote != null) {
+            return remote.read(params, requested, results, done);
+        }
+        if (settled || bytes >= params.minBytes) {
+            done.accept(responses(params, requested, results));
+            return null;
+        }
+        DelayedFetch delayed = await(params, requested, results, done);
+        return delayed.isCompleted() ? null : delayed::forceComplete;
+    }
+
+    private void markRequest(String topic) {
+        topicStats.topicStats(topic).totalFetchRequestRate().mark();
+        topicStats.allTopicsStats().totalFetchRequestRate().mark();
+    }
+
+    private DelayedFetch await(
+            FetchParams params,
+            List<PartitionFetch> requested,
+            List<LogReadResult> results,
+            Consumer<List<FetchPartitionData>> done) {
+        List<LogOffsetMetadata> positions = new ArrayList<>(results.size());
+        List<TopicPartitionOperationKey> keys = new ArrayList<>(results.size());
+        for (int i = 0; i < results.size(); i++) {
+            positions.add(results.get(i).info().fetchOffsetMetadata);
+            Partition partition = partitions.find(requested.get(i).partition().topicPartition());
+            keys.add(
+                    partition != null
+                            ? partition.key()
+                            : new TopicPartitionOperationKey(requested.get(i).partition()));
+        }
+        DelayedFetch delayed = new DelayedFetch(this, params, requested, positions, done);
+        broker.purgatories().fetches().tryCompleteElseWatch(delayed, keys);
+        return delayed;
+    }
+
+    /** Looks up the partition of a fetch, or throws the error for the client. */
+    public Partition partition(TopicIdPartition requested) {
+        Partition partition = partitions.require(requested.topicPartition());
+        requireTopicId(requested, partition);
+        return partition;
+    }
+
+    /** Reads the partitions again when a delayed fetch completes. */
+    List<FetchPartitionData> readAgain(FetchParams params, List<PartitionFetch> requested) {
+        return responses(params, requested, read(params, requested, false));
+    }
+
+    void markExpired(FetchParams params) {
+        (params.isFromFollower() ? expiredFollowers : expiredConsumers).mark();
+    }
+
+    private List<FetchPartitionData> responses(
+            FetchParams params, List<PartitionFetch> requested, List<LogReadResult> results) {
+        List<FetchPartitionData> responses = new ArrayList<>(results.size());
+        for (int i = 0; i < results.size(); i++) {
+            responses.add(results.get(i)
+                    .toFetchPartitionData(
+                            isReassignment(params, requested.get(i).partition())));
+        }
+        return responses;
+    }
+
+    private boolean isReassignment(FetchParams params, TopicIdPartition requested) {
+        if (!params.isFromFollower()) {
+            return false;
+        }
+        Partition partition = partitions.online(requested.topicPartition());
+        return partition != null && partition.replicas().isAdding(params.replicaId);
+    }
+
+    /**
+     * Reads the partitions in order, up to the request's size limit. The first batch is returned whatever its size.
+     *
+     * @param updatesFollowerState whether to record the follower's fetch offset; false when a delayed fetch reads again
+     */
+    private List<LogReadResult> read(FetchParams params, List<PartitionFetch> requested, boolean updatesFollowerState) {
+        List<LogReadResult> results = new ArrayList<>(requested.size());
+        int limitBytes = params.maxBytes;
+        boolean minOneMessage = true;
+        for (PartitionFetch fetch : requested) {
+            LogReadResult result = readOne(params, fetch, limitBytes, minOneMessage, updatesFollowerState);
+            int bytes = result.info().records.sizeInBytes() + pendingRemoteBytes(result);
+            minOneMessage &= bytes == 0;
+            limitBytes = Math.max(0, limitBytes - bytes);
+            results.add(result);
+        }
+        return results;
+    }
+
+    /** The most bytes that a pending remote read can return. */
+    private static int pendingRemoteBytes(LogReadResult result) {
+        return result.info()
+                .delayedRemoteStorageFetch
+                .map(RemoteStorageFetchInfo::fetchMaxBytes)
+                .orElse(0);
+    }
+
+    private LogReadResult readOne(
+            FetchParams params,
+            PartitionFetch fetch,
+            int limitBytes,
+            boolean minOneMessage,
+            boolean updatesFollowerState) {
+        FetchRequest.PartitionData request = fetch.request();
+        int maxBytes = Math.min(request.maxBytes, limitBytes);
+        try {
+            Partition partition = partition(fetch.partition());
+            LogReadInfo read = updatesFollowerState
+                    ? readAndUpdateFollower(partition, params, request, maxBytes, minOneMessage)
+                    : PartitionReads.read(partition, params, request, maxBytes, minOneMessage);
+            return new LogReadResult(
+                    wholeBatches(read.fetchedData()),
+                    read.divergingEpoch(),
+                    read.highWatermark(),
+                    read.logStartOffset(),
+                    read.logEndOffset(),
+                    request.logStartOffset,
+                    broker.time().milliseconds(),
+                    OptionalLong.of(read.lastStableOffset()),
+                    Errors.NONE);
+        } catch (UnknownTopicOrPartitionException
+                | NotLeaderOrFollowerException
+                | UnknownLeaderEpochException
+                | FencedLeaderEpochException
+                | KafkaStorageException
+                | InconsistentTopicIdException e) {
+            return new LogReadResult(Errors.forException(e));
+        } catch (OffsetOutOfRangeException e) {
+            LogReadResult remoteResult =
+                    remote == null ? null : remote.readOutOfRange(params, fetch, maxBytes, minOneMessage);
+            return remoteResult == null ? new LogReadResult(Errors.OFFSET_OUT_OF_RANGE) : remoteResult;
+        } catch (RuntimeException e) {
+            BrokerTopicMetrics topic = topicStats.topicStats(fetch.partition().topic());
+            topic.failedFetchRequestRate().mark();
+            topicStats.allTopicsStats().failedFetchRequestRate().mark();
+            LOGGER.error("read failed: partition={} request={}", fetch.partition(), request, e);
+            return new LogReadResult(Errors.forException(e));
+        }
+    }
+
+    private LogReadInfo readAndUpdateFollower(
+            Partition partition,
+            FetchParams params,
+            FetchRequest.PartitionData request,
+            int maxBytes,
+            boolean minOneMessage) {
+        FollowerRead fetch = PartitionReads.readForFollower(partition, params, request, maxBytes, minOneMessage);
+        if (fetch.read().divergingEpoch().isEmpty()) {
+            isrUpdater.fetched(partition, fetch, request.logStartOffset, params.replicaEpoch);
+        }
+        return fetch.read();
+    }
+
+    /** Drops a first batch that does not fit. The client fetches again with this partition first. */
+    private static FetchDataInfo wholeBatches(FetchDataInfo data) {
+        return data.firstEntryIncomplete ? new FetchDataInfo(data.fetchOffsetMetadata, MemoryRecords.EMPTY) : data;
+    }
+
+    private static void requireTopicId(TopicIdPartition requested, Partition partition) {
+        Uuid id = requested.topicId();
+        if (!id.equals(partition.topicId()) && !id.equals(Uuid.ZERO_UUID)) {
+            throw new InconsistentTopicIdException(
+                    "Topic ID in the fetch session did not match the topic ID in the log.");
+        }
+    }
+}
