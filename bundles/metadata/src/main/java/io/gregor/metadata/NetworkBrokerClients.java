@@ -14,6 +14,7 @@ import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.ChannelBuilders;
@@ -72,6 +73,7 @@ public final class NetworkBrokerClients implements BrokerClients {
                 Map.of(),
                 RECONNECT_BACKOFF_MS,
                 node.values().socketReceiveBufferBytes(),
+                MemoryPool.NONE,
                 true));
     }
 
@@ -80,7 +82,7 @@ public final class NetworkBrokerClients implements BrokerClients {
     }
 
     @Override
-    public NetworkClient openFetcher(int leaderId, int fetcherId) {
+    public NetworkClient openFetcher(int leaderId, int fetcherId, MemoryPool responses) {
         Map<String, String> tags = new TreeMap<>(
                 Map.of("broker-id", Integer.toString(leaderId), "fetcher-id", Integer.toString(fetcherId)));
         return open(new ClientSettings(
@@ -90,6 +92,7 @@ public final class NetworkBrokerClients implements BrokerClients {
                 tags,
                 0,
                 node.values().getInt(ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES_CONFIG),
+                responses,
                 false));
     }
 
@@ -104,6 +107,7 @@ public final class NetworkBrokerClients implements BrokerClients {
                         settings.metricGroup(),
                         settings.metricTags(),
                         channels(config, log),
+                        settings.responses(),
                         log),
                 new ManualMetadataUpdater(),
                 settings.clientId(),
@@ -143,5 +147,6 @@ public final class NetworkBrokerClients implements BrokerClients {
             Map<String, String> metricTags,
             long reconnectBackoffMs,
             int receiveBufferBytes,
+            MemoryPool responses,
             boolean discoversVersions) {}
 }

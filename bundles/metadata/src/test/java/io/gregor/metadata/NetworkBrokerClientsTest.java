@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.common.Reconfigurable;
+import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
@@ -44,7 +45,7 @@ class NetworkBrokerClientsTest {
     void fetcherHasKafkasNamesAndLeavesNothingBehind() {
         int metricsBefore = metrics.metrics().size();
 
-        try (NetworkClient fetcher = clients("SSL").openFetcher(2, 3)) {
+        try (NetworkClient fetcher = clients("SSL").openFetcher(2, 3, MemoryPool.NONE)) {
             assertThat(fetcher.discoverBrokerVersions()).isFalse();
             assertThat(fetcher.newClientRequest("2", new ApiVersionsRequest.Builder(), 0, true)
                             .makeHeader((short) 0)

@@ -77,7 +77,9 @@ public final class RoleQuotas {
     void activate() {
         services.add(ClientQuotas.class, quotas);
         services.add(QuotaView.class, quotas);
-        services.add(ReplicationQuotas.class, managers::alterLogDirs);
+        services.add(
+                ReplicationQuotas.class,
+                new ReplicationQuotas(managers.leader(), managers.follower(), managers.alterLogDirs()));
     }
 
     @Reference(name = "feed", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

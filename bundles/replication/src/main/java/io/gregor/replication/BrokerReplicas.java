@@ -1,5 +1,7 @@
 package io.gregor.replication;
 
+import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.MetadataSubscription;
@@ -9,15 +11,16 @@ import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
-import io.gregor.replication.internal.AlterLogDirsQuota;
 import io.gregor.replication.internal.ReplicaManager;
 import io.gregor.replication.internal.ReplicasSubscriber;
+import io.gregor.replication.internal.fetcher.RemoteLeaderEndPoint;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public final class BrokerReplicas {
     private final ReplicaManager replicas;
     private final DeferredRegistration<Replicas> registration;
     private final DeferredRegistration<LogDirMoves> movesRegistration;
+    private final ServiceRegistrations services;
     private final MetadataSubscription subscription;
 
     @Reference(
@@ -65,6 +69,7 @@ public final class BrokerReplicas {
             @Reference LogDirectories directories,
             @Reference MetadataFeed feed,
             @Reference ControllerChannels channels,
+            @Reference BrokerClients clients,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
         this.replicas = EngineThread.call(() -> new ReplicaManager(
                 node,
@@ -73,11 +78,14 @@ public final class BrokerReplicas {
                 directories::brokerEpoch,
                 metadata,
                 channels,
-                new AlterLogDirsQuota(() -> quotas),
+                (leader, fetcherId) -> new RemoteLeaderEndPoint(node, metadata, clients, leader, fetcherId),
+                () -> quotas,
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
         this.subscription = new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas));
         this.movesRegistration = new DeferredRegistration<>(context, Role.BROKER, LogDirMoves.class, replicas.moves());
+        this.services = new ServiceRegistrations(context, Role.BROKER);
+        services.add(NodeReconfigurable.class, new FollowerSettings(replicas));
         subscription.start(() -> {
             registration.publish();
             movesRegistration.publish();
@@ -87,6 +95,7 @@ public final class BrokerReplicas {
     /** Unregisters the services, then stops the purgatories and checkpoints the high watermarks. */
     @Deactivate
     public void close() {
+        services.close();
         movesRegistration.close();
         registration.close();
         subscription.close();

@@ -4,22 +4,21 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.change.ThreadCounts;
-import io.gregor.internal.node.Configurations;
+import io.gregor.replication.internal.ReplicaManager;
 import java.util.Set;
 import org.apache.kafka.server.config.ReplicationConfigs;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.ConfigurationPolicy;
 
-/** Validates dynamic changes of the follower settings. There are no replica fetchers to apply them to. Immutable. */
-@Component(
-        configurationPid = Configurations.BROKER,
-        configurationPolicy = ConfigurationPolicy.REQUIRE,
-        immediate = true,
-        property = "role=broker")
-public final class FollowerSettings implements NodeReconfigurable {
+/** Applies dynamic changes of the replica fetchers' settings. Owned by the reconfiguration thread. */
+final class FollowerSettings implements NodeReconfigurable {
     private static final Set<String> KEYS = Set.of(
             ReplicationConfigs.NUM_REPLICA_FETCHERS_CONFIG,
             ReplicationConfigs.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE_CONFIG);
+
+    private final ReplicaManager replicas;
+
+    FollowerSettings(ReplicaManager replicas) {
+        this.replicas = replicas;
+    }
 
     @Override
     public boolean owns(String key) {
@@ -35,6 +34,6 @@ public final class FollowerSettings implements NodeReconfigurable {
                     change.before().values().getInt(fetchers),
                     change.after().values().getInt(fetchers));
         }
-        return PreparedChange.of(() -> {});
+        return PreparedChange.of(() -> replicas.reconfigureFetchers(change.after()));
     }
 }

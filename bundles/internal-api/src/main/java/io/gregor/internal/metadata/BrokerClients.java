@@ -1,6 +1,7 @@
 package io.gregor.internal.metadata;
 
 import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.common.memory.MemoryPool;
 
 /**
  * Opens network clients that connect to brokers, including this one, over the inter-broker listener. A service of the
@@ -19,6 +20,7 @@ public interface BrokerClients {
      * reconnect backoff and sends no ApiVersions request: the caller takes the versions from {@code metadata.version}.
      *
      * @param fetcherId the fetcher's number among those for this leader, from 0
+     * @param responses supplies the buffer of each response
      */
-    NetworkClient openFetcher(int leaderId, int fetcherId);
+    NetworkClient openFetcher(int leaderId, int fetcherId, MemoryPool responses);
 }

@@ -6,6 +6,7 @@ import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.ChannelBuilders;
@@ -81,6 +82,7 @@ final class RaftChannel {
                 config.getString(KRaftConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL_CONFIG),
                 time,
                 logContext);
-        return new ReconfigurableSelector(config, metrics, time, "raft-channel", Map.of(), builder, logContext);
+        return new ReconfigurableSelector(
+                config, metrics, time, "raft-channel", Map.of(), builder, MemoryPool.NONE, logContext);
     }
 }

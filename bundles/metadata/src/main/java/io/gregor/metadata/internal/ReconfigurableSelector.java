@@ -2,6 +2,7 @@ package io.gregor.metadata.internal;
 
 import java.util.Map;
 import org.apache.kafka.common.Reconfigurable;
+import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.NetworkReceive;
@@ -26,6 +27,7 @@ public final class ReconfigurableSelector extends Selector {
             String metricGroup,
             Map<String, String> metricTags,
             ChannelBuilder builder,
+            MemoryPool responses,
             LogContext log) {
         super(
                 NetworkReceive.UNLIMITED,
@@ -35,7 +37,9 @@ public final class ReconfigurableSelector extends Selector {
                 metricGroup,
                 metricTags,
                 false,
+                false,
                 builder,
+                responses,
                 log);
         this.config = config;
         this.builder = builder;

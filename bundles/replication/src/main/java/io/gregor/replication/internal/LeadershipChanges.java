@@ -1,6 +1,8 @@
 package io.gregor.replication.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.replication.internal.fetcher.FetcherConfig;
+import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.logdir.DirectoryMoves;
 import io.gregor.replication.internal.partition.BrokerContext;
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies metadata changes to this broker's partitions: first deletions, since a new partition may reuse a name, then
- * leaders, then followers. The metadata loader thread and the thread that takes directories offline call it, one at a
+ * leaders, then followers. Metadata changes, directory failures and new fetcher settings apply one at a
  * time. Shared: any thread.
  */
 final class LeadershipChanges implements AutoCloseable {
@@ -45,6 +47,7 @@ final class LeadershipChanges implements AutoCloseable {
     private final HighWatermarkCheckpoints highWatermarks;
     private final DirectoryAssignments assignments;
     private final DirectoryMoves moves;
+    private final ReplicaFetcherManager fetchers;
     private final ReplicaMetrics metrics;
     private final @Nullable RemoteLogNotifier remote;
     private final Object lock = new Object();
@@ -55,12 +58,14 @@ final class LeadershipChanges implements AutoCloseable {
             HighWatermarkCheckpoints highWatermarks,
             DirectoryAssignments assignments,
             DirectoryMoves moves,
+            ReplicaFetcherManager fetchers,
             ReplicaMetrics metrics) {
         this.broker = broker;
         this.partitions = partitions;
         this.highWatermarks = highWatermarks;
         this.assignments = assignments;
         this.moves = moves;
+        this.fetchers = fetchers;
         this.metrics = metrics;
         this.remote = broker.remote() == null
                 ? null
@@ -88,7 +93,27 @@ final class LeadershipChanges implements AutoCloseable {
                             changes.leaders().keySet(), changes.followers().keySet()));
                 }
             }
+            // last, so that listeners and remote storage know the new role before records change
+            fetchers.update(Stream.of(
+                            changes.deletes(),
+                            changes.leaders().keySet(),
+                            changes.followers().keySet())
+                    .flatMap(Set::stream)
+                    .toList());
             assignments.compare(changes.directoryIds(), moves);
+        }
+    }
+
+    /** Called after a broker's registration has changed: a leader may have a new address. */
+    void brokersChanged() {
+        synchronized (lock) {
+            fetchers.updateAll();
+        }
+    }
+
+    void reconfigureFetchers(FetcherConfig config) {
+        synchronized (lock) {
+            fetchers.reconfigure(config);
         }
     }
 
@@ -249,6 +274,9 @@ final class LeadershipChanges implements AutoCloseable {
 
     @Override
     public void close() {
+        synchronized (lock) {
+            fetchers.close();
+        }
         if (remote != null) {
             remote.close();
         }
@@ -285,6 +313,7 @@ final class LeadershipChanges implements AutoCloseable {
                     takeOffline(partition);
                 }
             }
+            fetchers.updateAll();
             moves.directoryFailed(directory);
             highWatermarks.forget(directory);
         }

@@ -3,11 +3,21 @@ package io.gregor.replication.internal;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.replication.Replicas.AppendListener;
+import io.gregor.internal.replication.Replicas.FoundOffset;
+import io.gregor.internal.replication.Replicas.KnownLeader;
+import io.gregor.internal.replication.Replicas.OffsetQuery;
+import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
-import io.gregor.replication.internal.fetcher.FetcherMetrics;
+import io.gregor.replication.internal.fetcher.FetcherConfig;
+import io.gregor.replication.internal.fetcher.FetcherContext;
+import io.gregor.replication.internal.fetcher.LeaderEndPoint;
+import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.logdir.DirectoryMoves;
 import io.gregor.replication.internal.partition.BrokerContext;
@@ -34,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
@@ -55,7 +66,6 @@ import org.apache.kafka.server.config.ReplicationConfigs;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.partition.PartitionListener;
 import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
-import org.apache.kafka.server.quota.ReplicaQuota;
 import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
@@ -79,7 +89,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final DirectoryAssignments assignments;
     private final IsrUpdater isrUpdater;
     private final DirectoryMoves moves;
-    private final FetcherMetrics replicaFetcherMetrics;
+    private final ReplicaFetcherManager fetchers;
     private final LeadershipChanges changes;
     private final RecordAppender appender;
     private final FetchReader reader;
@@ -99,7 +109,8 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
             LongSupplier brokerEpoch,
             KRaftMetadataCache metadata,
             ControllerChannels channels,
-            ReplicaQuota moveQuota,
+            LeaderEndPoint.Factory leaders,
+            Supplier<@Nullable ReplicationQuotas> quotas,
             Time time) {
         AbstractKafkaConfig values = node.values();
         Purgatories purgatories = new Purgatories(
@@ -118,11 +129,19 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
                 broker,
                 partitions,
                 assignments,
-                moveQuota,
+                new ServiceQuota(quotas, ReplicationQuotas::alterLogDirs),
                 moveThreads(node),
                 values.getInt(ReplicationConfigs.REPLICA_FETCH_MAX_BYTES_CONFIG));
-        replicaFetcherMetrics = FetcherMetrics.ofNoFollowers(partitions::failedCount);
-        changes = new LeadershipChanges(broker, partitions, highWatermarks, assignments, moves, metrics);
+        fetchers = new ReplicaFetcherManager(
+                new FetcherContext(
+                        broker,
+                        brokerEpoch,
+                        new ServiceQuota(quotas, ReplicationQuotas::follower),
+                        FetcherConfig.of(node)),
+                partitions,
+                metadata::currentImage,
+                leaders);
+        changes = new LeadershipChanges(broker, partitions, highWatermarks, assignments, moves, fetchers, metrics);
         appender = new RecordAppender(broker, partitions);
         isrUpdater = new IsrUpdater(broker, channels, brokerEpoch, metrics);
         reader = new FetchReader(broker, partitions, isrUpdater, metrics);
@@ -151,6 +170,20 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     Partitions partitions() {
         return partitions;
+    }
+
+    ReplicaFetcherManager fetchers() {
+        return fetchers;
+    }
+
+    /** Called after a broker's registration has changed. */
+    void brokersChanged() {
+        changes.brokersChanged();
+    }
+
+    /** Applies new settings to the replica fetchers. */
+    public void reconfigureFetchers(NodeConfig node) {
+        changes.reconfigureFetchers(FetcherConfig.of(node));
     }
 
     /** Moves between the log directories. */
@@ -194,7 +227,6 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
             checkpointing.cancel(false);
         }
         moves.close();
-        replicaFetcherMetrics.close();
         assignments.close();
         changes.close();
         broker.purgatories().close();

@@ -26,6 +26,9 @@ public final class ReplicasSubscriber implements MetadataSubscriber {
         if (delta.topicsDelta() != null) {
             replicas.apply(delta.topicsDelta());
         }
+        if (delta.clusterDelta() != null) {
+            replicas.brokersChanged();
+        }
         if (delta.configsDelta() != null) {
             replicas.settingsChanged(delta.configsDelta().changes().keySet().stream()
                     .filter(changed -> changed.type() == ConfigResource.Type.TOPIC)

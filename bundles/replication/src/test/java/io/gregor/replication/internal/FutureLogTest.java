@@ -2,15 +2,14 @@ package io.gregor.replication.internal;
 
 import static io.gregor.replication.internal.TestRecords.records;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.logdir.CopyBuffer;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.logdir.DirectoryMove;
 import io.gregor.replication.internal.logdir.ReplicaAlterLogDirsThread;
+import io.gregor.replication.internal.partition.FollowerLog;
 import io.gregor.replication.internal.partition.Partition;
-import io.gregor.replication.internal.partition.PartitionTruncations;
 import io.gregor.testing.Fake;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,8 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.errors.FencedLeaderEpochException;
-import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.image.MetadataImage;
@@ -59,7 +56,7 @@ class FutureLogTest extends ReplicaManagerFixture {
         beginMove(FOLLOWED);
         replicate(3, "abc");
         copy();
-        PartitionTruncations.truncateTo(partition, EPOCH, 1);
+        FollowerLog.grant(partition).truncateTo(1);
         replicate(4, appended);
 
         copy();
@@ -71,24 +68,16 @@ class FutureLogTest extends ReplicaManagerFixture {
     @CsvSource({"abc, 2", "abc, 11", "abc, 20", "'', 9"})
     void restartsWhereTheFollowerRestarts(String before, long start) throws IOException {
         beginMove(FOLLOWED);
-        PartitionTruncations.truncateFullyAndStartAt(partition, EPOCH, 10);
+        FollowerLog.grant(partition).truncateFullyAndStartAt(10);
         replicate(3, before);
         copy();
-        PartitionTruncations.truncateFullyAndStartAt(partition, EPOCH, start);
+        FollowerLog.grant(partition).truncateFullyAndStartAt(start);
         replicate(4, "xyz");
 
         copy();
 
         assertThat(copied()).isEqualTo("xyz");
         assertThat(futureLog.logStartOffset()).isEqualTo(start);
-    }
-
-    @Test
-    void onlyAFollowerInTheCurrentLeaderEpochTruncates() {
-        assertThatThrownBy(() -> PartitionTruncations.truncateTo(broker.partition(FOLLOWED), EPOCH - 1, 0))
-                .isInstanceOf(FencedLeaderEpochException.class);
-        assertThatThrownBy(() -> PartitionTruncations.truncateTo(broker.partition(ALONE), EPOCH, 0))
-                .isInstanceOf(NotLeaderOrFollowerException.class);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.storage.Logs;
+import io.gregor.replication.internal.fetcher.LeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
@@ -85,6 +86,7 @@ final class TestBroker implements AutoCloseable {
     private final LogManager manager;
     final Queue<ControllerRequest> toController = new ConcurrentLinkedQueue<>();
     final ReplicaManager replicas;
+    volatile LeaderEndPoint.@Nullable Factory leaders;
     private final @Nullable RemoteTier remote;
     private MetadataImage image = MetadataImage.EMPTY;
 
@@ -137,7 +139,8 @@ final class TestBroker implements AutoCloseable {
                 () -> 11,
                 metadata,
                 (role, name, timeoutMs) -> channel(),
-                new AlterLogDirsQuota(() -> null),
+                (leader, fetcherId) -> Objects.requireNonNull(leaders).open(leader, fetcherId),
+                () -> null,
                 Time.SYSTEM);
         if (delta.topicsDelta() != null) {
             replicas.apply(delta.topicsDelta());

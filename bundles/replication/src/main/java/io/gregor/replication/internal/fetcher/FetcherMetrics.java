@@ -18,25 +18,22 @@ public final class FetcherMetrics implements AutoCloseable {
      * @param maxLag the largest lag of any partition, in records
      * @param failedPartitions the number of failed partitions
      * @param minFetchRate the reads per second of the slowest thread
+     * @param deadThreads the number of threads that have ended although they have partitions
      */
     public FetcherMetrics(
             String type,
             String clientId,
             Supplier<Number> maxLag,
             Supplier<Number> failedPartitions,
-            Supplier<Number> minFetchRate) {
+            Supplier<Number> minFetchRate,
+            Supplier<Number> deadThreads) {
         group = new KafkaMetricsGroup("kafka.server", type);
         tags = Map.of("clientId", clientId);
         gauges.put("MaxLag", maxLag);
         gauges.put("FailedPartitionsCount", failedPartitions);
         gauges.put("MinFetchRate", minFetchRate);
-        gauges.put("DeadThreadCount", () -> 0); // an exception fails the move, not the thread
+        gauges.put("DeadThreadCount", deadThreads);
         gauges.forEach((name, gauge) -> group.newGauge(name, gauge, tags));
-    }
-
-    /** The ReplicaFetcherManager gauges of a broker without replica fetchers. */
-    public static FetcherMetrics ofNoFollowers(Supplier<Number> failedPartitions) {
-        return new FetcherMetrics("ReplicaFetcherManager", "Replica", () -> 0L, failedPartitions, () -> 0.0);
     }
 
     @Override

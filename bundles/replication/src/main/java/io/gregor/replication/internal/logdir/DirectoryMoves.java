@@ -2,6 +2,7 @@ package io.gregor.replication.internal.logdir;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.replication.LogDirMoves;
+import io.gregor.internal.replication.LogDirMoves.Move;
 import io.gregor.replication.internal.fetcher.FetcherMetrics;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
@@ -75,7 +76,8 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
                 "ReplicaAlterLogDirs",
                 this::maxLag,
                 this::failedCount,
-                this::slowestRequestRate);
+                this::slowestRequestRate,
+                () -> 0);
     }
 
     private long maxLag() {

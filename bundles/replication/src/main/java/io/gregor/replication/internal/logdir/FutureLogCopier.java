@@ -1,6 +1,7 @@
 package io.gregor.replication.internal.logdir;
 
 import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.ProducerSnapshots;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +13,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.storage.internals.log.EpochEntry;
-import org.apache.kafka.storage.internals.log.LogFileUtils;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
-import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +122,6 @@ public final class FutureLogCopier {
      * only in remote storage.
      */
     private void copyProducerSnapshot(UnifiedLog source, long start) throws IOException {
-        ProducerStateManager producers = futureLog.producerStateManager();
         Optional<File> snapshot = source.producerStateManager().fetchSnapshot(start);
         if (snapshot.isEmpty()) {
             return;
@@ -138,11 +136,7 @@ public final class FutureLogCopier {
                     deletedMeanwhile);
             return;
         }
-        // drops the empty snapshot at this offset; otherwise the reload below would delete the new file
-        producers.truncateFullyAndStartAt(0);
-        Files.write(LogFileUtils.producerSnapshotFile(futureLog.dir(), start).toPath(), state);
-        producers.truncateFullyAndReloadSnapshots();
-        futureLog.loadProducerState(start);
+        ProducerSnapshots.install(futureLog, state);
     }
 
     private void maybeTruncate(UnifiedLog source) throws IOException {

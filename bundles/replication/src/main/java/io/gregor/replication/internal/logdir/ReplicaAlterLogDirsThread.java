@@ -33,7 +33,7 @@ public final class ReplicaAlterLogDirsThread {
         this.maxBytes = maxBytes;
         this.onFinished = onFinished;
         String name = "ReplicaAlterLogDirsThread-" + number;
-        this.stats = new FetcherStats(name);
+        this.stats = new FetcherStats(name, "localhost", -1);
         this.thread = EngineThread.daemon(name, this::run);
     }
 

@@ -1,8 +1,6 @@
 package io.gregor.replication.internal.partition;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -14,7 +12,6 @@ import org.apache.kafka.server.log.remote.TopicPartitionLog;
 import org.apache.kafka.server.partition.PartitionListener;
 import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpoints;
-import org.apache.kafka.storage.internals.log.LogOffsetsListener;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +35,7 @@ public final class Partition implements TopicPartitionLog {
     private final Uuid topicId;
     private final TopicPartitionOperationKey key;
     private final InSyncReplicas replicas;
-    private final List<PartitionListener> listeners = new CopyOnWriteArrayList<>();
+    private final PartitionListeners listeners;
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     /** Guarded by the read-write lock. */
@@ -47,6 +44,7 @@ public final class Partition implements TopicPartitionLog {
     private volatile Leadership leadership = Leadership.UNKNOWN;
     private volatile @Nullable UnifiedLog log;
     private volatile @Nullable UnifiedLog futureLog;
+    private volatile @Nullable FollowerLog followerLog;
     private volatile boolean offline;
     private volatile boolean failed;
 
@@ -55,6 +53,7 @@ public final class Partition implements TopicPartitionLog {
         this.topicPartition = topicPartition;
         this.topicId = topicId;
         this.key = new TopicPartitionOperationKey(topicPartition);
+        this.listeners = new PartitionListeners(topicPartition, () -> leadership.isLocal());
         this.replicas = new InSyncReplicas(broker.id(), topicPartition, broker.metadata());
     }
 
@@ -117,6 +116,21 @@ public final class Partition implements TopicPartitionLog {
     /** The caller holds the write lock. */
     void countTruncation() {
         truncations++;
+    }
+
+    /** The permission to write that was granted last. */
+    @Nullable
+    FollowerLog followerLog() {
+        return followerLog;
+    }
+
+    void setFollowerLog(@Nullable FollowerLog granted) {
+        lock.writeLock().lock();
+        try {
+            followerLog = granted;
+        } finally {
+            lock.writeLock().unlock();
+        }
     }
 
     /** The log, if there is one. */
@@ -211,7 +225,7 @@ public final class Partition implements TopicPartitionLog {
             boolean isNewEpoch = registration.leaderEpoch > leadership.leaderEpoch();
             leadership = Leadership.follower(registration);
             replicas.follow(registration);
-            UnifiedLog followerLog = ensureLog(isNew, checkpoints, directory);
+            UnifiedLog own = ensureLog(isNew, checkpoints, directory);
             if (isNewEpoch) {
                 LOGGER.info(
                         "follower starts: partition={} topicId={} leader={} leaderEpoch={} partitionEpoch={} offset={} highWatermark={}",
@@ -220,8 +234,8 @@ public final class Partition implements TopicPartitionLog {
                         registration.leader,
                         registration.leaderEpoch,
                         registration.partitionEpoch,
-                        followerLog.logEndOffset(),
-                        followerLog.highWatermark());
+                        own.logEndOffset(),
+                        own.highWatermark());
             }
             return isNewEpoch;
         } finally {
@@ -260,7 +274,7 @@ public final class Partition implements TopicPartitionLog {
         UnifiedLog existing = log;
         if (existing == null) {
             existing = new PartitionLogOpener(broker, topicPartition, topicId)
-                    .open(isNew, checkpoints, directory, new HighWatermarkRelay());
+                    .open(isNew, checkpoints, directory, listeners);
             log = existing;
         }
         return existing;
@@ -268,7 +282,7 @@ public final class Partition implements TopicPartitionLog {
 
     /** Replaces the current log with the future log. The caller holds the write lock. */
     public void replaceLog(UnifiedLog promoted) {
-        promoted.setLogOffsetsListener(new HighWatermarkRelay());
+        promoted.setLogOffsetsListener(listeners);
         log = promoted;
     }
 
@@ -314,7 +328,6 @@ public final class Partition implements TopicPartitionLog {
     }
 
     private void leave(boolean isOffline, Consumer<PartitionListener> notification) {
-        List<PartitionListener> notified;
         lock.writeLock().lock();
         try {
             offline = isOffline;
@@ -322,27 +335,16 @@ public final class Partition implements TopicPartitionLog {
             leadership = leadership.gone();
             replicas.clear();
             log = null;
-            notified = List.copyOf(listeners);
-            listeners.clear();
         } finally {
             lock.writeLock().unlock();
         }
-        notifyEach(notified, notification);
-    }
-
-    private void notifyEach(List<PartitionListener> notified, Consumer<PartitionListener> notification) {
-        for (PartitionListener listener : notified) {
-            try {
-                notification.accept(listener);
-            } catch (RuntimeException e) {
-                LOGGER.error("partition listener failed: partition={}", topicPartition, e);
-            }
-        }
+        listeners.notifyEach(notification);
+        listeners.clear();
     }
 
     /** Notifies the listeners that this broker has become a follower. */
     public void notifyBecomingFollower() {
-        notifyEach(listeners, listener -> listener.onBecomingFollower(topicPartition));
+        listeners.notifyEach(listener -> listener.onBecomingFollower(topicPartition));
     }
 
     /** Adds a listener; returns false if the replica is deleted or offline. */
@@ -366,15 +368,5 @@ public final class Partition implements TopicPartitionLog {
     @Override
     public String toString() {
         return "partition=" + topicPartition + " topicId=" + topicId + " " + leadership + " " + replicas;
-    }
-
-    /** Passes the log's high watermark updates to the partition's listeners. Shared: any thread. */
-    private final class HighWatermarkRelay implements LogOffsetsListener {
-        @Override
-        public void onHighWatermarkUpdated(long offset) {
-            for (PartitionListener listener : listeners) {
-                listener.onHighWatermarkUpdated(topicPartition, offset);
-            }
-        }
     }
 }

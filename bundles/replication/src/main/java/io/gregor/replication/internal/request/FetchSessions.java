@@ -16,6 +16,8 @@ public final class FetchSessions {
     private FetchSessions() {}
 
     /**
+     * Creates the session cache.
+     *
      * @param slots {@code max.incremental.fetch.session.cache.slots}
      */
     public static FetchManager create(int slots, Time time) {
