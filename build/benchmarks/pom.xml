@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks</artifactId>
-  <description>What single steps cost, in nanoseconds. Compiled by the build, run by hand: build/benchmarks/run.</description>
+  <description>What single steps and whole clusters cost. Compiled by the build, run by hand.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -46,6 +46,12 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
+      <scope>compile</scope>
     </dependency>
   </dependencies>
 

@@ -1,0 +1,175 @@
+package io.gregor.benchmarks.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.utils.Utils;
+
+/** The three nodes of a target. It keeps no connection between calls. Immutable. */
+record Cluster(Target target, Options options) {
+    private static final long POLL_MS = 200;
+
+    /** A partition and the node that its requests go to. */
+    record Partition(Uuid topicId, int index, Node leader) {}
+
+    Node node(int id) {
+        return new Node(target, id, options);
+    }
+
+    List<Node> nodes() {
+        return Node.IDS.stream().map(this::node).toList();
+    }
+
+    List<Long> pids() {
+        return nodes().stream().map(Node::pid).toList();
+    }
+
+    void checkBeforeStart() throws IOException {
+        target.checkInstalled(options);
+        for (Node node : nodes()) {
+            node.checkPorts();
+        }
+    }
+
+    void startOrAttach() throws Exception {
+        if (nodes().stream().allMatch(node -> node.process().isPresent())) {
+            Steps.progress(target + ": attaching to the running nodes");
+        } else {
+            Steps.progress(target + ": starting three nodes in " + options.path("--dir"));
+            stop();
+            Steps.atOnce(nodes(), Node::format);
+            Steps.atOnce(nodes(), Node::start);
+        }
+        awaitBrokers();
+        Steps.progress(target + ": ready, pids=" + pids());
+    }
+
+    /** Kills the nodes and deletes their data. Their {@code logs} directories stay. */
+    void stop() {
+        nodes().forEach(Node::kill);
+        try {
+            for (Node node : nodes()) {
+                Utils.delete(node.logDirectory().toFile());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void awaitBrokers() {
+        try (Admin admin = admin(Duration.ofSeconds(5))) {
+            await(
+                    "three unfenced brokers",
+                    () -> admin.describeCluster().nodes().get().size() == Node.IDS.size());
+        }
+    }
+
+    Node activeController() throws Exception {
+        try (Admin admin = admin()) {
+            return node(admin.describeMetadataQuorum().quorumInfo().get().leaderId());
+        }
+    }
+
+    /** An assignment in which the nodes lead in turn. */
+    static List<List<Integer>> evenly(int partitions) {
+        return IntStream.range(0, partitions)
+                .mapToObj(index -> {
+                    List<Integer> replicas = new ArrayList<>(Node.IDS);
+                    Collections.rotate(replicas, -index);
+                    return replicas;
+                })
+                .toList();
+    }
+
+    /** Makes this the only topic, and waits until each of its partitions has replicated a record. */
+    List<Partition> onlyTopic(String name, List<List<Integer>> assignment) throws Exception {
+        try (Admin admin = admin()) {
+            Set<String> others = new HashSet<>(admin.listTopics().names().get());
+            boolean exists = others.remove(name);
+            admin.deleteTopics(others).all().get();
+            Map<Integer, List<Integer>> replicas = IntStream.range(0, assignment.size())
+                    .boxed()
+                    .collect(Collectors.toMap(index -> index, assignment::get));
+            Uuid id = exists
+                    ? describe(admin, name).topicId()
+                    : admin.createTopics(List.of(new NewTopic(name, replicas)))
+                            .topicId(name)
+                            .get();
+            List<Partition> partitions = IntStream.range(0, assignment.size())
+                    .mapToObj(index ->
+                            new Partition(id, index, node(assignment.get(index).get(0))))
+                    .toList();
+            for (Partition partition : partitions) {
+                try (Producers producer = new Producers(List.of(partition), 1, Producers.SMALL_BATCH)) {
+                    await("a write to partition=" + name + "-" + partition.index(), producer::tryWrite);
+                }
+            }
+            await("full ISRs of topic=" + name, () -> isInSync(admin, name));
+            return partitions;
+        }
+    }
+
+    /** A cluster that has lost a follower does less work, and its figures mean nothing. */
+    void checkInSync(String topic) throws Exception {
+        try (Admin admin = admin()) {
+            if (!isInSync(admin, topic)) {
+                throw new IllegalStateException("a replica has left the ISR: target=" + target + " topic=" + topic);
+            }
+        }
+    }
+
+    private static boolean isInSync(Admin admin, String topic) throws Exception {
+        return describe(admin, topic).partitions().stream()
+                .allMatch(partition -> partition.isr().size() == Node.IDS.size());
+    }
+
+    private static TopicDescription describe(Admin admin, String topic) throws Exception {
+        return admin.describeTopics(List.of(topic))
+                .allTopicNames()
+                .get()
+                .values()
+                .iterator()
+                .next();
+    }
+
+    private void await(String what, Callable<Boolean> condition) {
+        Steps.await(what + ": target=" + target, POLL_MS, () -> {
+            nodes().forEach(Node::pid);
+            try {
+                return condition.call();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof RetriableException) {
+                    return false;
+                }
+                throw e;
+            }
+        });
+    }
+
+    private Admin admin() {
+        return admin(Duration.ofMinutes(2));
+    }
+
+    private Admin admin(Duration timeout) {
+        List<String> servers =
+                nodes().stream().map(node -> Node.HOST + ":" + node.port()).toList();
+        int timeoutMs = (int) timeout.toMillis();
+        return Admin.create(Map.of(
+                "bootstrap.servers", servers, "request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs));
+    }
+}

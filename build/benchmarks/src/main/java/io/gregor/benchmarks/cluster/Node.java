@@ -1,0 +1,128 @@
+package io.gregor.benchmarks.cluster;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+
+/** A combined node. Its state is in its home directory, so a later run finds it again. Immutable. */
+record Node(Target target, int id, Options options) {
+    static final List<Integer> IDS = List.of(1, 2, 3);
+    static final String HOST = "127.0.0.1";
+
+    Path home() {
+        return options.path("--dir").resolve(target + "-node-" + id);
+    }
+
+    Path logDirectory() {
+        return home().resolve("data");
+    }
+
+    private Path config() {
+        return home().resolve("server.properties");
+    }
+
+    int port() {
+        return options.number("--port") + (target == Target.GREGOR ? 0 : 10) + id;
+    }
+
+    private int controllerPort() {
+        return port() + IDS.size();
+    }
+
+    private String settings() {
+        String voters = IDS.stream()
+                .map(voter -> voter + "@" + HOST + ":" + new Node(target, voter, options).controllerPort())
+                .collect(Collectors.joining(","));
+        return String.join(
+                "\n",
+                "process.roles=broker,controller",
+                "node.id=" + id,
+                "listeners=PLAINTEXT://" + HOST + ":" + port() + ",CONTROLLER://" + HOST + ":" + controllerPort(),
+                "controller.listener.names=CONTROLLER",
+                "controller.quorum.voters=" + voters,
+                "log.dirs=" + logDirectory(),
+                "min.insync.replicas=2",
+                "");
+    }
+
+    /** Makes sure that the ports are free or this node's, because the loads delete the topics that they find. */
+    void checkPorts() throws IOException {
+        if (process().isPresent()) {
+            if (!Files.readString(config()).equals(settings())) {
+                throw new IllegalArgumentException(
+                        "node=" + home() + " runs with other settings; pass the same --port, or --stop");
+            }
+            return;
+        }
+        for (int port : List.of(port(), controllerPort())) {
+            try (ServerSocket socket = new ServerSocket()) {
+                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            } catch (IOException e) {
+                throw new IllegalArgumentException("port=" + port + " is in use; choose another --port", e);
+            }
+        }
+    }
+
+    void format() throws IOException, InterruptedException {
+        Utils.delete(home().toFile());
+        Files.createDirectories(home().resolve("logs"));
+        Files.writeString(config(), settings());
+        target.format(options, home(), config());
+    }
+
+    void start() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(target.startCommand(options, home(), config()))
+                .directory(home().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        home().resolve("logs/console.log").toFile()));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Files.writeString(home().resolve("pid"), identity(builder.start().toHandle()));
+    }
+
+    /** The start time tells a process from a later one with the same pid. */
+    private static String identity(ProcessHandle process) throws IOException {
+        String stat = Files.readString(Path.of("/proc/" + process.pid(), "stat"));
+        String startTicks = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[19];
+        return process.pid() + " " + startTicks + "\n";
+    }
+
+    Optional<ProcessHandle> process() {
+        try {
+            String identity = Files.readString(home().resolve("pid"));
+            Optional<ProcessHandle> process = ProcessHandle.of(Long.parseLong(identity.split(" ", -1)[0]));
+            return process.isPresent() && identity(process.get()).equals(identity) ? process : Optional.empty();
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+    }
+
+    /** The pid; throws if the node has ended. */
+    long pid() {
+        return process()
+                .orElseThrow(() -> new IllegalStateException("a node has ended; see logs=" + home().resolve("logs")))
+                .pid();
+    }
+
+    /** Sends SIGKILL and waits for the end of the process. */
+    void kill() {
+        process().ifPresent(ProcessHandle::destroyForcibly);
+        Steps.await("the end of node=" + home(), 20, () -> process().isEmpty());
+    }
+
+    /** The directories of the topic's partitions, including those that wait for their deletion. */
+    List<Path> partitionDirectories(String topic) throws IOException {
+        try (Stream<Path> entries = Files.list(logDirectory())) {
+            return entries.filter(entry -> entry.getFileName().toString().startsWith(topic + "-"))
+                    .toList();
+        }
+    }
+}

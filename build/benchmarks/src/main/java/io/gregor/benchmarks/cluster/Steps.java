@@ -1,0 +1,97 @@
+package io.gregor.benchmarks.cluster;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Orders, times and announces the steps of a run. Shared: any thread. */
+final class Steps {
+    private static final long START_NS = System.nanoTime();
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    interface Step<T> {
+        void run(T subject) throws Exception;
+    }
+
+    private Steps() {}
+
+    static void progress(String text) {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - START_NS);
+        System.err.println(String.format(Locale.ROOT, "[%d:%02d] %s", seconds / 60, seconds % 60, text));
+    }
+
+    /** A B for an even pair and B A for an odd one, so that a drift of the machine's speed favours neither. */
+    static <T> List<T> inTurn(List<T> subjects, int pair) {
+        List<T> order = new ArrayList<>(subjects);
+        if (pair % 2 == 1) {
+            Collections.reverse(order);
+        }
+        return order;
+    }
+
+    /** Runs the step for each subject on a thread of its own, and waits for all. */
+    static <T> void atOnce(List<T> subjects, Step<T> step) throws Exception {
+        List<Callable<T>> tasks = new ArrayList<>();
+        for (T subject : subjects) {
+            tasks.add(() -> {
+                step.run(subject);
+                return subject;
+            });
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<T> result : threads.invokeAll(tasks)) {
+                result.get();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    static void await(String what, long intervalMs, Callable<Boolean> condition) {
+        try {
+            Awaitility.await()
+                    .pollInSameThread()
+                    .dontCatchUncaughtExceptions()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(intervalMs))
+                    .atMost(LIMIT)
+                    .until(condition);
+        } catch (ConditionTimeoutException e) {
+            throw new IllegalStateException("gave up after seconds=" + LIMIT.toSeconds() + " waiting for " + what, e);
+        }
+    }
+
+    /** Lets a time pass that is part of a measurement. */
+    static void letPass(Duration time) {
+        long endNs = System.nanoTime() + time.toNanos();
+        for (long leftNs = time.toNanos(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+
+    /** Runs a program to its end and returns its output. */
+    static String execute(List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IllegalStateException("program=" + command.get(0) + " failed: " + output.strip());
+        }
+        return output;
+    }
+}
