@@ -17,7 +17,7 @@
   </module>
   <module name="RegexpSingleline">
     <property name="format" value="Thread\.sleep|TimeUnit\.[A-Z]+\.sleep"/>
-    <property name="message" value="wait for a condition with Awaitility or move a ManualClock, never sleep"/>
+    <property name="message" value="wait for a condition with Awaitility or move a ManualTime, never sleep"/>
     <property name="fileExtensions" value="java"/>
   </module>
   <module name="TreeWalker">

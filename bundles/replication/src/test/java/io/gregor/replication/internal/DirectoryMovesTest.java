@@ -13,22 +13,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.replication.LogDirMoves.Move;
-import io.gregor.replication.internal.TestBroker.ControllerRequest;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
-import org.apache.kafka.common.message.AssignReplicasToDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
-import org.apache.kafka.common.requests.AssignReplicasToDirsResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -227,32 +221,7 @@ class DirectoryMovesTest {
         return moves.isEmpty() ? "" : moves.get(0).state();
     }
 
-    /** Responds as a controller that accepts every assignment. */
     private void confirmAll() {
-        for (ControllerRequest asked = broker.toController.poll(); asked != null; asked = broker.toController.poll()) {
-            if (asked.request() instanceof AssignReplicasToDirsRequest assignments) {
-                assignments.data().directories().forEach(directory -> sent.add(directory.id()));
-                asked.respond(new AssignReplicasToDirsResponse(agreed(assignments.data())));
-            }
-        }
-    }
-
-    private static AssignReplicasToDirsResponseData agreed(AssignReplicasToDirsRequestData asked) {
-        Map<Uuid, AssignReplicasToDirsResponseData.DirectoryData> directories = new LinkedHashMap<>();
-        asked.directories().forEach(directory -> {
-            AssignReplicasToDirsResponseData.DirectoryData response =
-                    new AssignReplicasToDirsResponseData.DirectoryData().setId(directory.id());
-            directory.topics().forEach(topic -> {
-                AssignReplicasToDirsResponseData.TopicData partitions =
-                        new AssignReplicasToDirsResponseData.TopicData().setTopicId(topic.topicId());
-                topic.partitions().forEach(one -> partitions
-                        .partitions()
-                        .add(new AssignReplicasToDirsResponseData.PartitionData()
-                                .setPartitionIndex(one.partitionIndex())));
-                response.topics().add(partitions);
-            });
-            directories.put(directory.id(), response);
-        });
-        return new AssignReplicasToDirsResponseData().setDirectories(List.copyOf(directories.values()));
+        sent.addAll(AssignmentResponses.confirmAll(broker));
     }
 }

@@ -103,6 +103,7 @@ class LeadershipChangesTest extends ReplicaManagerFixture {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void nextLeaderEpochRetriesAChangeThatFailedWithoutAStorageError(int leader) throws IOException {
+        broker.apply(MetadataRecords.noTopic(FOLLOWED));
         TopicIdPartition blocked = new TopicIdPartition(Uuid.randomUuid(), 0, "blocked");
         LogManager logs = broker.partition(ALONE).broker().logs().manager();
         logs.getOrCreateLog(blocked.topicPartition(), true, false, Optional.of(Uuid.randomUuid()), Optional.empty());
@@ -117,7 +118,9 @@ class LeadershipChangesTest extends ReplicaManagerFixture {
         assertThat(broker.replicas.log(blocked.topicPartition())).isPresent();
         assertThat(broker.replicas.isLeader(blocked.topicPartition())).isEqualTo(leader == TestBroker.ID);
         assertThat(Gauges.value("ReplicaFetcherManager", "FailedPartitionsCount"))
-                .isEqualTo(0);
+                .as("broker 2 has no address")
+                .isEqualTo(leader == TestBroker.ID ? 0 : 1);
+        assertThat(broker.partition(blocked).hasFailed()).isFalse();
     }
 
     @Test

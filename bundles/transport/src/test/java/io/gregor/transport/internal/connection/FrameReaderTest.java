@@ -7,7 +7,7 @@ import static io.gregor.transport.internal.connection.FrameReader.Progress.REFUS
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.transport.internal.limits.ManualTime;
+import io.gregor.testing.ManualTime;
 import io.gregor.transport.internal.limits.RequestMemoryPool;
 import io.gregor.transport.internal.metrics.SampleWindows;
 import java.io.ByteArrayOutputStream;

@@ -2,6 +2,7 @@ package io.gregor.transport.internal.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.testing.ManualTime;
 import io.gregor.transport.internal.metrics.MetricScope;
 import java.net.InetAddress;
 import java.util.HashMap;

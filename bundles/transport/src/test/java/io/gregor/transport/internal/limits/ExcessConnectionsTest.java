@@ -3,6 +3,7 @@ package io.gregor.transport.internal.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.node.Role;
+import io.gregor.testing.ManualTime;
 import io.gregor.transport.internal.limits.ConnectionQuotas.Limits;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerLimits;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;

@@ -2,6 +2,7 @@ package io.gregor.transport.internal.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.testing.ManualTime;
 import io.gregor.transport.internal.limits.RequestMemoryPool.Reservation;
 import io.gregor.transport.internal.metrics.SampleWindows;
 import java.util.ArrayList;

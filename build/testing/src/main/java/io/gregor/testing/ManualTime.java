@@ -1,4 +1,4 @@
-package io.gregor.transport.internal.limits;
+package io.gregor.testing;
 
 import org.apache.kafka.common.utils.Time;
 
@@ -8,7 +8,7 @@ public final class ManualTime implements Time {
 
     private long nowNs = 1_000 * NS_PER_MS;
 
-    void advanceMs(long ms) {
+    public void advanceMs(long ms) {
         nowNs += ms * NS_PER_MS;
     }
 
