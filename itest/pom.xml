@@ -143,7 +143,8 @@
           <!-- ClusterIT takes longest, and comes first in this order. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
-            <gregor.it.fork>${surefire.forkNumber}</gregor.it.fork>
+            <!-- Without the sign, Maven resolves the placeholder to nothing before Failsafe sees it. -->
+            <gregor.it.fork>+${surefire.forkNumber}</gregor.it.fork>
             <gregor.version>${project.version}</gregor.version>
             <gregor.maven>offline=${settings.offline}</gregor.maven>
             <!-- With the default of 10,000 rounds, opening key stores is much of the security tests' CPU. -->

@@ -54,9 +54,9 @@ public final class GregorProcess implements AutoCloseable {
             "share.coordinator.state.topic.num.partitions=3");
 
     /** The number of this test JVM among those that run in parallel, from 1. */
-    private static final int FORK = Integer.getInteger("gregor.it.fork", 1);
+    private static final int FORK = Integer.parseInt(System.getProperty("gregor.it.fork", "1"));
 
-    private static final int PORTS_OF_A_FORK = 4_000;
+    private static final int PORTS_OF_A_FORK = 2_000;
     private static final int FIRST_PORT = 15_000 + (FORK - 1) * PORTS_OF_A_FORK;
     private static final int LAST_PORT = FIRST_PORT + PORTS_OF_A_FORK;
     private static final AtomicInteger NEXT_PORT =
@@ -125,7 +125,7 @@ public final class GregorProcess implements AutoCloseable {
      */
     public static int freePort() {
         while (true) {
-            int candidate = NEXT_PORT.getAndUpdate(port -> port < LAST_PORT ? port + 1 : FIRST_PORT);
+            int candidate = NEXT_PORT.getAndUpdate(port -> port + 1 < LAST_PORT ? port + 1 : FIRST_PORT);
             if (isFree(candidate)) {
                 return candidate;
             }
