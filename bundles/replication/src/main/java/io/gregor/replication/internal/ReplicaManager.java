@@ -22,15 +22,14 @@ import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.logdir.DirectoryMoves;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.IsrUpdater;
-import io.gregor.replication.internal.partition.Leadership;
 import io.gregor.replication.internal.partition.Partition;
-import io.gregor.replication.internal.partition.PartitionReads;
 import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.partition.Purgatories;
 import io.gregor.replication.internal.partition.ReplicaMetrics;
 import io.gregor.replication.internal.request.FetchReader;
 import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.request.OffsetLookup;
+import io.gregor.replication.internal.request.PartitionQueries;
 import io.gregor.replication.internal.request.RecordAppender;
 import io.gregor.replication.internal.request.RecordDeleter;
 import io.gregor.replication.internal.request.RemoteOffsetLookup;
@@ -51,13 +50,10 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPa
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.TopicsDelta;
 import org.apache.kafka.metadata.KRaftMetadataCache;
-import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.server.FetchManager;
 import org.apache.kafka.server.LogAppendResult;
 import org.apache.kafka.server.common.RequestLocal;
@@ -95,6 +91,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final FetchReader reader;
     private final OffsetLookup offsetLookup;
     private final RecordDeleter deleter;
+    private final PartitionQueries queries;
     private final FetchManager sessions;
     private final Runnable failureWatch;
     private final long checkpointIntervalMs;
@@ -113,11 +110,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
             Supplier<@Nullable ReplicationQuotas> quotas,
             Time time) {
         AbstractKafkaConfig values = node.values();
-        Purgatories purgatories = new Purgatories(
-                node.nodeId(),
-                values.getInt(ReplicationConfigs.PRODUCER_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG),
-                values.getInt(ReplicationConfigs.FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG),
-                values.getInt(ReplicationConfigs.DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG));
+        Purgatories purgatories = new Purgatories(node.nodeId(), values);
         registerUnused(node, remote, purgatories);
         long maxLagMs = values.getLong(ReplicationConfigs.REPLICA_LAG_TIME_MAX_MS_CONFIG);
         broker = new BrokerContext(node.nodeId(), logs, remote, metadata, purgatories, time, maxLagMs);
@@ -147,6 +140,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         reader = new FetchReader(broker, partitions, isrUpdater, metrics);
         offsetLookup = new OffsetLookup(broker, partitions);
         deleter = new RecordDeleter(broker, partitions);
+        queries = new PartitionQueries(broker, partitions);
         sessions = FetchSessions.create(
                 values.getInt(ServerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS_CONFIG), time);
         checkpointIntervalMs = values.getLong(ReplicationConfigs.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS_CONFIG);
@@ -299,12 +293,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     @Override
     public EpochEndOffset endOfEpoch(TopicPartition topicPartition, int currentLeaderEpoch, int leaderEpoch) {
-        Partition partition = partitions.online(topicPartition);
-        return partition == null
-                ? new EpochEndOffset()
-                        .setPartition(topicPartition.partition())
-                        .setErrorCode(partitions.error(topicPartition).code())
-                : PartitionReads.endOfEpoch(partition, currentLeaderEpoch, leaderEpoch, true);
+        return queries.endOfEpoch(topicPartition, currentLeaderEpoch, leaderEpoch);
     }
 
     @Override
@@ -324,14 +313,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     @Override
     public DescribeProducersResponseData.PartitionResponse activeProducers(TopicPartition topicPartition) {
-        Partition partition = partitions.online(topicPartition);
-        if (partition != null) {
-            return PartitionReads.producers(partition);
-        }
-        Errors error = partitions.error(topicPartition);
-        return new DescribeProducersResponseData.PartitionResponse()
-                .setPartitionIndex(topicPartition.partition())
-                .setErrorCode(error.code());
+        return queries.activeProducers(topicPartition);
     }
 
     @Override
@@ -361,15 +343,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     @Override
     public KnownLeader leader(TopicPartition topicPartition) {
-        Partition partition = partitions.online(topicPartition);
-        if (partition != null) {
-            Leadership known = partition.leadership();
-            return new KnownLeader(known.leaderId(), known.leaderEpoch());
-        }
-        return broker.metadata()
-                .getLeaderAndIsr(topicPartition.topic(), topicPartition.partition())
-                .map(known -> new KnownLeader(known.leader(), known.leaderEpoch()))
-                .orElse(new KnownLeader(LeaderAndIsr.NO_LEADER, RecordBatch.NO_PARTITION_LEADER_EPOCH));
+        return queries.leader(topicPartition);
     }
 
     @Override

@@ -46,9 +46,6 @@ import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.metadata.KRaftMetadataCache;
-import org.apache.kafka.metadata.properties.MetaProperties;
-import org.apache.kafka.metadata.properties.MetaPropertiesVersion;
-import org.apache.kafka.metadata.properties.PropertiesUtils;
 import org.apache.kafka.server.common.ControllerRequestCompletionHandler;
 import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.common.MetadataVersion;
@@ -61,12 +58,8 @@ import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
-import org.apache.kafka.storage.internals.log.CleanerConfig;
-import org.apache.kafka.storage.internals.log.LogCleaner;
-import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.LogManager;
-import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import org.jspecify.annotations.Nullable;
@@ -98,34 +91,14 @@ final class TestBroker implements AutoCloseable {
     /** Starts with these broker settings, which may enable remote storage. */
     TestBroker(Path home, int directoryCount, Map<String, String> settings, ApiMessage... records) throws Exception {
         for (int i = 0; i < directoryCount; i++) {
-            directories.add(directory(home.resolve("logs" + i)));
+            directories.add(TestLogs.directory(home.resolve("logs" + i)));
         }
         Map<String, String> lines = new HashMap<>(settings);
         lines.put("log.dirs", directories.stream().map(File::getPath).collect(Collectors.joining(",")));
         NodeConfig config = FakeNodeConfig.of(lines);
         boolean isTiered = new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled();
         stats = new BrokerTopicStats(isTiered);
-        manager = new LogManager(
-                directories,
-                List.of(),
-                metadata,
-                new LogConfig(Map.of()),
-                new CleanerConfig(false),
-                1,
-                Long.MAX_VALUE,
-                60_000,
-                60_000,
-                300_000,
-                900_000,
-                new ProducerStateManagerConfig(86_400_000, false),
-                600_000,
-                scheduler,
-                stats,
-                failures,
-                Time.SYSTEM,
-                isTiered,
-                30_000,
-                LogCleaner::new);
+        manager = TestLogs.manager(directories, metadata, scheduler, stats, failures, isTiered);
         MetadataDelta delta = delta(records);
         image = delta.apply(MetadataProvenance.EMPTY);
         metadata.setImage(image);
@@ -146,21 +119,6 @@ final class TestBroker implements AutoCloseable {
             replicas.apply(delta.topicsDelta());
         }
         replicas.start();
-    }
-
-    private static File directory(Path path) throws Exception {
-        File directory = path.toFile();
-        if (directory.mkdirs()) {
-            MetaProperties properties = new MetaProperties.Builder()
-                    .setVersion(MetaPropertiesVersion.V1)
-                    .setClusterId("test")
-                    .setNodeId(ID)
-                    .setDirectoryId(Uuid.randomUuid())
-                    .build();
-            PropertiesUtils.writePropertiesFile(
-                    properties.toProperties(), new File(directory, "meta.properties").getPath(), false);
-        }
-        return directory;
     }
 
     RemoteTier remote() {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.server.config.AbstractKafkaConfig;
+import org.apache.kafka.server.config.ReplicationConfigs;
 import org.apache.kafka.server.purgatory.DelayedDeleteRecords;
 import org.apache.kafka.server.purgatory.DelayedOperation;
 import org.apache.kafka.server.purgatory.DelayedOperationPurgatory;
@@ -26,7 +28,11 @@ public final class Purgatories implements AutoCloseable {
     private final List<Consumer<TopicPartitionOperationKey>> listeners = new CopyOnWriteArrayList<>();
 
     /** A purge interval is the number of completed operations that a purgatory keeps before it purges them. */
-    public Purgatories(int brokerId, int producePurgeInterval, int fetchPurgeInterval, int deletePurgeInterval) {
+    public Purgatories(int brokerId, AbstractKafkaConfig config) {
+        int producePurgeInterval = config.getInt(ReplicationConfigs.PRODUCER_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG);
+        int fetchPurgeInterval = config.getInt(ReplicationConfigs.FETCH_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG);
+        int deletePurgeInterval =
+                config.getInt(ReplicationConfigs.DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG);
         produces = purgatory("Produce", brokerId, producePurgeInterval);
         fetches = purgatory("Fetch", brokerId, fetchPurgeInterval);
         deletions = purgatory("DeleteRecords", brokerId, deletePurgeInterval);
