@@ -17,7 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.server.authorizer.Authorizer;
+import org.apache.kafka.server.config.ReplicationConfigs;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.config.ServerLogConfigs;
 import org.apache.kafka.server.metrics.MetricConfigs;
@@ -79,6 +81,9 @@ public final class NamedServices implements NodeReconfigurable {
         ClassLoader loader = classes.loader();
         var unused = reporters.prepare(config, loader).commit();
         add(config, ServerConfigs.AUTHORIZER_CLASS_NAME_CONFIG, Authorizer.class, loader);
+        if (config.roles().contains(Role.BROKER)) {
+            add(config, ReplicationConfigs.REPLICA_SELECTOR_CLASS_CONFIG, ReplicaSelector.class, loader);
+        }
         if (config.roles().contains(Role.CONTROLLER)) {
             add(config, ServerLogConfigs.CREATE_TOPIC_POLICY_CLASS_NAME_CONFIG, CreateTopicPolicy.class, loader);
             add(config, ServerLogConfigs.ALTER_CONFIG_POLICY_CLASS_NAME_CONFIG, AlterConfigPolicy.class, loader);

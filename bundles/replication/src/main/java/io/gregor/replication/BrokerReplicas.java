@@ -69,6 +69,7 @@ public final class BrokerReplicas {
             @Reference LogDirectories directories,
             @Reference MetadataFeed feed,
             @Reference ControllerChannels channels,
+            @Reference SelectorServices selectors,
             @Reference BrokerClients clients,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
         this.replicas = EngineThread.call(() -> new ReplicaManager(
@@ -80,6 +81,7 @@ public final class BrokerReplicas {
                 channels,
                 (leader, fetcherId) -> new RemoteLeaderEndPoint(node, metadata, clients, leader, fetcherId),
                 () -> quotas,
+                selectors::current,
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
         this.subscription = new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas));

@@ -83,7 +83,8 @@ public final class FetchHandler implements RequestHandler {
     public void handle(Request request) {
         FetchRequest fetch = request.body(FetchRequest.class);
         RequestContext context = request.context();
-        MetadataCache cache = metadata.cache();
+        // A follower may learn of a new topic before this broker shows it to clients.
+        MetadataCache cache = fetch.isFromFollower() ? replicas.appliedMetadata() : metadata.cache();
         Map<Uuid, String> names = fetch.version() >= TOPIC_IDS ? cache.topicIdsToNames() : Map.of();
         FetchContext session = replicas.fetchSessions()
                 .newContext(

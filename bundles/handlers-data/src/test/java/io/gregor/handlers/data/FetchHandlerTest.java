@@ -41,6 +41,7 @@ class FetchHandlerTest {
     private static final int LAST_WITH_NAMES = 12;
 
     private final DataFixture fixture = new DataFixture();
+    private final DataFixture applied = new DataFixture();
     private final BrokerTopicStats stats = new BrokerTopicStats(false);
     private final FetchManager sessions = new FetchManager(
             Time.SYSTEM, new FetchSessionCache(List.of(new FetchSessionCacheShard(10, 1000, Integer.MAX_VALUE, 0))));
@@ -52,6 +53,7 @@ class FetchHandlerTest {
     private final Replicas replicas = Fake.of(Replicas.class, (proxy, method, arguments) -> switch (method.getName()) {
         case "fetch" -> fetch((FetchParams) arguments[0], (List<?>) arguments[1], arguments[2]);
         case "fetchSessions" -> sessions;
+        case "appliedMetadata" -> applied.metadata().cache();
         case "leader" -> new KnownLeader(7, 3);
         case "topicStats" -> stats;
         default -> throw Fake.unexpected(method.getName());
@@ -158,6 +160,27 @@ class FetchHandlerTest {
                 .extracting(partition -> Errors.forCode(partition.errorCode()))
                 .containsExactly(Errors.TOPIC_AUTHORIZATION_FAILED, Errors.TOPIC_AUTHORIZATION_FAILED);
         assertThat(params).isEmpty();
+    }
+
+    @Test
+    void followerFetchesATopicThatClientsDoNotSeeYet() {
+        Uuid id = Uuid.randomUuid();
+        applied.know("new", id);
+        var requested = Map.of(partition("new"), new FetchRequest.PartitionData(id, 0, -1, 1000, Optional.empty()));
+
+        FetchResponseData follower = handle(FetchRequest.Builder.forReplica((short) 17, 5, -1, 500, 1, requested)
+                .build());
+        FetchResponseData consumer = handle(
+                FetchRequest.Builder.forConsumer((short) 17, 500, 1, requested).build());
+
+        assertThat(error(follower, 0)).isEqualTo(Errors.NONE);
+        assertThat(error(consumer, 0)).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
+        assertThat(stats.allTopicsStats()
+                        .replicationBytesOutRate()
+                        .orElseThrow()
+                        .count())
+                .isEqualTo(records.sizeInBytes());
+        assertThat(stats.allTopicsStats().bytesOutRate().count()).isZero();
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEnd
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
+import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.FetchManager;
 import org.apache.kafka.server.LogAppendResult;
 import org.apache.kafka.server.common.RequestLocal;
@@ -138,6 +139,9 @@ public interface Replicas {
     /** The incremental fetch sessions of this broker (KIP-227). */
     FetchManager fetchSessions();
 
+    /** The metadata that the partitions follow. It may be ahead of the metadata that clients see. */
+    MetadataCache appliedMetadata();
+
     /**
      * Finds the first offset whose record is not older than a timestamp, or one of the special offsets.
      *
@@ -192,7 +196,7 @@ public interface Replicas {
     /** Advances the log start offset of one local leader. Completes when the followers have advanced theirs. */
     CompletableFuture<Void> deleteRecordsBefore(TopicPartition partition, long offset, boolean internalTopicsAllowed);
 
-    /** The active producers of a partition that this broker leads. Errors are in the result. */
+    /** The active producers of a local replica. Errors are in the result. */
     DescribeProducersResponseData.PartitionResponse activeProducers(TopicPartition partition);
 
     /**

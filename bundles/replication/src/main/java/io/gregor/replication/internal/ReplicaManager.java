@@ -51,9 +51,11 @@ import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.TopicsDelta;
 import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.FetchManager;
 import org.apache.kafka.server.LogAppendResult;
 import org.apache.kafka.server.common.RequestLocal;
@@ -108,6 +110,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
             ControllerChannels channels,
             LeaderEndPoint.Factory leaders,
             Supplier<@Nullable ReplicationQuotas> quotas,
+            Supplier<@Nullable ReplicaSelector> selectors,
             Time time) {
         AbstractKafkaConfig values = node.values();
         Purgatories purgatories = new Purgatories(node.nodeId(), values);
@@ -137,7 +140,13 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         changes = new LeadershipChanges(broker, partitions, highWatermarks, assignments, moves, fetchers, metrics);
         appender = new RecordAppender(broker, partitions);
         isrUpdater = new IsrUpdater(broker, channels, brokerEpoch, metrics);
-        reader = new FetchReader(broker, partitions, isrUpdater, metrics);
+        reader = new FetchReader(
+                broker,
+                partitions,
+                isrUpdater,
+                metrics,
+                new ServiceQuota(quotas, ReplicationQuotas::leader),
+                selectors);
         offsetLookup = new OffsetLookup(broker, partitions);
         deleter = new RecordDeleter(broker, partitions);
         queries = new PartitionQueries(broker, partitions);
@@ -263,6 +272,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     public @Nullable Runnable fetch(
             FetchParams params, List<PartitionFetch> requested, Consumer<List<FetchPartitionData>> done) {
         return reader.fetch(params, requested, done);
+    }
+
+    @Override
+    public MetadataCache appliedMetadata() {
+        return broker.metadata();
     }
 
     @Override

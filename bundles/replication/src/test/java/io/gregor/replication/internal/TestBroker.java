@@ -3,6 +3,7 @@ package io.gregor.replication.internal;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.storage.Logs;
@@ -36,12 +37,12 @@ import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
@@ -79,6 +80,9 @@ final class TestBroker implements AutoCloseable {
     private final LogManager manager;
     final Queue<ControllerRequest> toController = new ConcurrentLinkedQueue<>();
     final ReplicaManager replicas;
+    final SkippingClock clock = new SkippingClock();
+    volatile @Nullable ReplicationQuotas quotas;
+    volatile @Nullable ReplicaSelector selector;
     volatile LeaderEndPoint.@Nullable Factory leaders;
     private final @Nullable RemoteTier remote;
     private MetadataImage image = MetadataImage.EMPTY;
@@ -113,8 +117,9 @@ final class TestBroker implements AutoCloseable {
                 metadata,
                 (role, name, timeoutMs) -> channel(),
                 (leader, fetcherId) -> Objects.requireNonNull(leaders).open(leader, fetcherId),
-                () -> null,
-                Time.SYSTEM);
+                () -> quotas,
+                () -> selector,
+                clock);
         if (delta.topicsDelta() != null) {
             replicas.apply(delta.topicsDelta());
         }

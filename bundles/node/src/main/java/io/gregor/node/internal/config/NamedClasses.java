@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.metrics.MetricsReporter;
+import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Authorizer;
+import org.apache.kafka.server.config.ReplicationConfigs;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.config.ServerLogConfigs;
 import org.apache.kafka.server.metrics.MetricConfigs;
@@ -17,15 +19,21 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks at start-up that the configured authorizer, policy and reporter classes exist. The context class loader must
- * be the plugin class loader. Immutable.
+ * Checks at start-up that the configured authorizer, policy, replica selector and reporter classes exist. The context
+ * class loader must be the plugin class loader. Immutable.
  */
 final class NamedClasses {
     private static final Map<String, Class<?>> TYPES = new TreeMap<>(Map.of(
-            ServerConfigs.AUTHORIZER_CLASS_NAME_CONFIG, Authorizer.class,
-            ServerLogConfigs.CREATE_TOPIC_POLICY_CLASS_NAME_CONFIG, CreateTopicPolicy.class,
-            ServerLogConfigs.ALTER_CONFIG_POLICY_CLASS_NAME_CONFIG, AlterConfigPolicy.class,
-            MetricConfigs.METRIC_REPORTER_CLASSES_CONFIG, MetricsReporter.class));
+            ServerConfigs.AUTHORIZER_CLASS_NAME_CONFIG,
+            Authorizer.class,
+            ServerLogConfigs.CREATE_TOPIC_POLICY_CLASS_NAME_CONFIG,
+            CreateTopicPolicy.class,
+            ServerLogConfigs.ALTER_CONFIG_POLICY_CLASS_NAME_CONFIG,
+            AlterConfigPolicy.class,
+            ReplicationConfigs.REPLICA_SELECTOR_CLASS_CONFIG,
+            ReplicaSelector.class,
+            MetricConfigs.METRIC_REPORTER_CLASSES_CONFIG,
+            MetricsReporter.class));
 
     private NamedClasses() {}
 

@@ -35,7 +35,7 @@ class ConfigFuzzTest {
             inter.broker.listener.name listener.security.protocol.map listeners log.cleaner.dedupe.buffer.size
             log.cleaner.threads log.dir log.dirs log.retention.hours log.retention.minutes log.retention.ms
             log.roll.jitter.ms log.roll.ms max.connections.per.ip max.connections.per.ip.overrides metadata.log.dir
-            metric.reporters metrics.recording.level node.id principal.builder.class process.roles
+            metric.reporters metrics.recording.level node.id principal.builder.class process.roles replica.selector.class
             queued.max.request.bytes remote.log.storage.system.enable replica.fetch.wait.max.ms
             replica.lag.time.max.ms replica.socket.timeout.ms security.inter.broker.protocol
             """

@@ -113,6 +113,7 @@ class RefusedValuesTest {
                         "create.topic.policy.class.name=java.util.ArrayList",
                         "create.topic.policy.class.name=java.util.ArrayList must name a class that implements"
                                 + " org.apache.kafka.server.policy.CreateTopicPolicy"),
+                refusal("replica.selector.class=a.B", "replica.selector.class=a.B must name a class of"),
                 refusal(
                         "remote.log.storage.system.enable=true",
                         "remote.log.storage.manager.class.name= must name a class that implements"

@@ -41,7 +41,7 @@ public final class InSyncReplicas {
     private final int localId;
     private final TopicPartition topicPartition;
     private final MetadataCache metadata;
-    private final ConcurrentHashMap<Integer, Replica> remote = new ConcurrentHashMap<>(2);
+    private final ConcurrentHashMap<Integer, RemoteReplica> remote = new ConcurrentHashMap<>(2);
 
     private volatile PartitionState state = EMPTY_ISR;
     private volatile AssignmentState assignment = new SimpleAssignmentState(List.of());
@@ -56,7 +56,7 @@ public final class InSyncReplicas {
     void lead(PartitionRegistration registration) {
         for (int id : registration.replicas) {
             if (id != localId) {
-                remote.computeIfAbsent(id, missing -> new Replica(missing, topicPartition, metadata));
+                remote.computeIfAbsent(id, missing -> new RemoteReplica(missing, topicPartition, metadata));
             }
         }
         List<Integer> replicas = Replicas.toList(registration.replicas);
@@ -136,8 +136,14 @@ public final class InSyncReplicas {
     }
 
     /** The state of a follower; null if that broker has no replica. */
-    public @Nullable Replica remote(int brokerId) {
+    public @Nullable RemoteReplica remote(int brokerId) {
         return remote.get(brokerId);
+    }
+
+    /** When the leader throttle last kept records from a follower; 0 if it never did. */
+    public long lastThrottledMs(int brokerId) {
+        RemoteReplica replica = remote.get(brokerId);
+        return replica == null ? 0 : replica.lastThrottledMs();
     }
 
     /**
@@ -269,7 +275,7 @@ public final class InSyncReplicas {
     }
 
     /** The ISR that the controller has committed. */
-    Set<Integer> isr() {
+    public Set<Integer> isr() {
         return state.isr();
     }
 

@@ -235,11 +235,11 @@ public final class PartitionReads {
                 + leadership.epochStartOffset() + ")."));
     }
 
-    /** The producers that the leader knows. */
+    /** The producers that this replica knows. */
     public static DescribeProducersResponseData.PartitionResponse producers(Partition partition) {
         DescribeProducersResponseData.PartitionResponse response = new DescribeProducersResponseData.PartitionResponse()
                 .setPartitionIndex(partition.topicPartition().partition());
-        UnifiedLog log = partition.leaderLog();
+        UnifiedLog log = partition.log();
         return log == null
                 ? response.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code())
                 : response.setActiveProducers(log.activeProducers());

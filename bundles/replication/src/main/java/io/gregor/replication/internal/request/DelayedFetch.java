@@ -83,7 +83,7 @@ final class DelayedFetch extends DelayedOperation {
         if (PartitionReads.isDiverging(partition, request)) {
             return -1;
         }
-        if (position.messageOffset == end.messageOffset) {
+        if (position.messageOffset == end.messageOffset || reader.throttles(partition, params)) {
             return 0;
         }
         if (position.onOlderSegment(end)) {

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.FencedLeaderEpochException;
 import org.apache.kafka.common.errors.InconsistentTopicIdException;
@@ -24,8 +26,10 @@ import org.apache.kafka.common.errors.UnknownLeaderEpochException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
+import org.apache.kafka.server.quota.ReplicaQuota;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.FetchDataInfo;
@@ -46,12 +50,22 @@ public final class FetchReader {
     private final BrokerContext broker;
     private final Partitions partitions;
     private final IsrUpdater isrUpdater;
+    private final LeaderThrottle throttle;
+    private final PreferredReplica preferred;
     private final @Nullable RemoteReads remote;
     private final BrokerTopicStats topicStats;
     private final Meter expiredConsumers;
     private final Meter expiredFollowers;
 
-    public FetchReader(BrokerContext broker, Partitions partitions, IsrUpdater isrUpdater, ReplicaMetrics metrics) {
+    public FetchReader(
+            BrokerContext broker,
+            Partitions partitions,
+            IsrUpdater isrUpdater,
+            ReplicaMetrics metrics,
+            ReplicaQuota leaderQuota,
+            Supplier<@Nullable ReplicaSelector> selectors) {
+        this.throttle = new LeaderThrottle(leaderQuota, broker.time());
+        this.preferred = new PreferredReplica(broker, selectors);
         this.broker = broker;
         this.isrUpdater = isrUpdater;
         this.partitions = partitions;
@@ -72,7 +86,9 @@ public final class FetchReader {
             LogReadResult result = results.get(i);
             isRemote |= result.info().delayedRemoteStorageFetch.isPresent();
             markRequest(requested.get(i).partition().topic());
-            settled |= result.error() != Errors.NONE || result.divergingEpoch().isPresent();
+            settled |= result.error() != Errors.NONE
+                    || result.divergingEpoch().isPresent()
+                    || result.preferredReadReplica().isPresent();
             bytes += result.info().records.sizeInBytes();
         }
         if (isRemote && remote != null) {
@@ -131,19 +147,21 @@ public final class FetchReader {
             FetchParams params, List<PartitionFetch> requested, List<LogReadResult> results) {
         List<FetchPartitionData> responses = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
-            responses.add(results.get(i)
-                    .toFetchPartitionData(
-                            isReassignment(params, requested.get(i).partition())));
+            TopicPartition partition = requested.get(i).partition().topicPartition();
+            int replicatedBytes =
+                    params.isFromFollower() ? results.get(i).info().records.sizeInBytes() : 0;
+            if (replicatedBytes > 0) {
+                throttle.record(partition, replicatedBytes);
+            }
+            responses.add(
+                    results.get(i).toFetchPartitionData(replicatedBytes > 0 && isAdding(partition, params.replicaId)));
         }
         return responses;
     }
 
-    private boolean isReassignment(FetchParams params, TopicIdPartition requested) {
-        if (!params.isFromFollower()) {
-            return false;
-        }
-        Partition partition = partitions.online(requested.topicPartition());
-        return partition != null && partition.replicas().isAdding(params.replicaId);
+    private boolean isAdding(TopicPartition requested, int replicaId) {
+        Partition partition = partitions.online(requested);
+        return partition != null && partition.replicas().isAdding(replicaId);
     }
 
     /**
@@ -183,11 +201,15 @@ public final class FetchReader {
         int maxBytes = Math.min(request.maxBytes, limitBytes);
         try {
             Partition partition = partition(fetch.partition());
+            LogReadResult redirect = preferred.redirect(partition, params, request);
+            if (redirect != null) {
+                return redirect;
+            }
             LogReadInfo read = updatesFollowerState
                     ? readAndUpdateFollower(partition, params, request, maxBytes, minOneMessage)
                     : PartitionReads.read(partition, params, request, maxBytes, minOneMessage);
             return new LogReadResult(
-                    wholeBatches(read.fetchedData()),
+                    sendable(partition, params, read.fetchedData()),
                     read.divergingEpoch(),
                     read.highWatermark(),
                     read.logStartOffset(),
@@ -229,9 +251,15 @@ public final class FetchReader {
         return fetch.read();
     }
 
-    /** Drops a first batch that does not fit. The client fetches again with this partition first. */
-    private static FetchDataInfo wholeBatches(FetchDataInfo data) {
-        return data.firstEntryIncomplete ? new FetchDataInfo(data.fetchOffsetMetadata, MemoryRecords.EMPTY) : data;
+    /** Drops throttled records, and a first batch that does not fit. The client fetches again with this partition first. */
+    private FetchDataInfo sendable(Partition partition, FetchParams params, FetchDataInfo data) {
+        boolean isDropped =
+                data.firstEntryIncomplete || (data.records.sizeInBytes() > 0 && throttles(partition, params));
+        return isDropped ? new FetchDataInfo(data.fetchOffsetMetadata, MemoryRecords.EMPTY) : data;
+    }
+
+    boolean throttles(Partition partition, FetchParams params) {
+        return throttle.throttles(partition, params);
     }
 
     private static void requireTopicId(TopicIdPartition requested, Partition partition) {
