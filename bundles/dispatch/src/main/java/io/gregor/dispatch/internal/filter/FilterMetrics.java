@@ -13,7 +13,9 @@ final class FilterMetrics {
     void call(long callNs, long callBytes) {
         calls.increment();
         ns.add(callNs);
-        allocatedBytes.add(callBytes);
+        if (callBytes > 0) {
+            allocatedBytes.add(callBytes);
+        }
     }
 
     /** Records that a call was a fault. */

@@ -1,11 +1,13 @@
 package io.gregor.dispatch.internal.request;
 
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.apache.kafka.common.network.ByteBufferSend;
 import org.apache.kafka.common.network.Send;
+import org.apache.kafka.common.network.TransferableChannel;
 import org.apache.kafka.common.requests.ResponseHeader;
 
 /** Immutable. Puts length and response header before a body that is serialized already. */
@@ -29,7 +31,7 @@ final class SerializedResponse {
             return new ByteBufferSend(ByteBuffer.wrap(first), body.duplicate());
         }
         body.get(body.position(), first, Integer.BYTES + headerBytes, bodyBytes);
-        return new ByteBufferSend(new ByteBuffer[] {ByteBuffer.wrap(first)}, first.length);
+        return new FrameSend(ByteBuffer.wrap(first));
     }
 
     /** Header and body in one buffer, as they go into an envelope. */
@@ -45,5 +47,32 @@ final class SerializedResponse {
     /** A response header is the correlation id. A flexible header adds a zero byte: no tagged fields. */
     private static int headerBytes(short headerVersion) {
         return headerVersion == 0 ? Integer.BYTES : Integer.BYTES + 1;
+    }
+
+    /** Sends one buffer with a plain write, which is cheaper than a gathering one. Owned by the processor. */
+    private static final class FrameSend implements Send {
+        private final ByteBuffer frame;
+        private boolean hasPendingWrites;
+
+        FrameSend(ByteBuffer frame) {
+            this.frame = frame;
+        }
+
+        @Override
+        public boolean completed() {
+            return !frame.hasRemaining() && !hasPendingWrites;
+        }
+
+        @Override
+        public long writeTo(TransferableChannel channel) throws IOException {
+            int written = channel.write(frame);
+            hasPendingWrites = channel.hasPendingWrites();
+            return written;
+        }
+
+        @Override
+        public long size() {
+            return frame.limit();
+        }
     }
 }
