@@ -91,7 +91,7 @@ public final class GroupCoordination {
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 config.values().getInt(GroupCoordinatorConfig.OFFSETS_TOPIC_PARTITIONS_CONFIG),
                 new GroupCoordinatorAdapter(coordinator),
-                faults.nonFatal(PART));
+                feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, subscriber);
         subscription.start(this::registerServices);
     }

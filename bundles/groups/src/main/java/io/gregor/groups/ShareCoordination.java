@@ -57,7 +57,7 @@ public final class ShareCoordination {
                 Topic.SHARE_GROUP_STATE_TOPIC_NAME,
                 new ShareCoordinatorConfig(config.values()).shareCoordinatorStateTopicNumPartitions(),
                 new ShareCoordinatorAdapter(coordinator),
-                faults.nonFatal(PART));
+                feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, subscriber);
         subscription.start(registration::publish);
     }

@@ -59,7 +59,7 @@ public final class BrokerLogs {
             DeferredRegistration<Logs> loaded = new DeferredRegistration<>(context, Role.BROKER, Logs.class, store);
             registration = loaded;
             subscription =
-                    new MetadataSubscription(feed, faults, PART, new LogsSubscriber(store, faults.nonFatal(PART)));
+                    new MetadataSubscription(feed, faults, PART, new LogsSubscriber(store, feed.publishingFaults()));
             subscription.start(loaded::publish);
         }
     }

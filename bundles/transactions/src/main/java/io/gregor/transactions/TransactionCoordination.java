@@ -108,7 +108,7 @@ public final class TransactionCoordination {
                 Topic.TRANSACTION_STATE_TOPIC_NAME,
                 settings.logPartitions(),
                 stateManager,
-                faults.nonFatal(PART));
+                feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, leaders.before(subscriber));
         EngineThread.run(channel::start);
         RepeatingTask.every(settings.abortIntervalMs(), timer, stateManager::abortTimedOut);

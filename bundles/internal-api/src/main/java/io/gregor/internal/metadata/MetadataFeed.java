@@ -2,6 +2,7 @@ package io.gregor.internal.metadata;
 
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.image.publisher.MetadataPublisher;
+import org.apache.kafka.server.fault.FaultHandler;
 
 /**
  * The stream of metadata changes. A service of the metadata bundle. The metadata loader thread calls the publishers one
@@ -17,4 +18,7 @@ public interface MetadataFeed {
 
     /** The offset of the last metadata record that every publisher has seen; -1 before the first. */
     long lastAppliedOffset();
+
+    /** Takes the faults of publishers that cannot apply a change; see {@link MetadataHealth#publishing}. */
+    FaultHandler publishingFaults();
 }

@@ -92,7 +92,7 @@ public final class MetadataSubscription implements AutoCloseable {
             try {
                 subscriber.follow(delta, image);
             } catch (RuntimeException e) {
-                faults.nonFatal(component)
+                feed.publishingFaults()
                         .handleFault(
                                 component + " could not apply a change of the metadata: offset=" + image.offset(), e);
             }

@@ -86,7 +86,7 @@ class MetadataSubscriptionTest {
         publish();
         publish();
 
-        String fault = "counted: part could not apply a change of the metadata: offset=-1";
+        String fault = "apply error: part could not apply a change of the metadata: offset=-1";
         assertThat(events).containsExactly("begin", "ready", "follow", fault, "follow", fault);
     }
 
@@ -129,6 +129,11 @@ class MetadataSubscriptionTest {
             @Override
             public long lastAppliedOffset() {
                 return -1;
+            }
+
+            @Override
+            public FaultHandler publishingFaults() {
+                return handler("apply error");
             }
         };
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.image.publisher.ControllerRegistrationsPublisher;
 import org.apache.kafka.image.publisher.MetadataPublisher;
+import org.apache.kafka.server.fault.FaultHandler;
 import org.junit.jupiter.api.Test;
 
 class PublisherInstallationTest {
@@ -83,6 +84,11 @@ class PublisherInstallationTest {
         @Override
         public long lastAppliedOffset() {
             return -1;
+        }
+
+        @Override
+        public FaultHandler publishingFaults() {
+            throw new UnsupportedOperationException();
         }
     }
 }

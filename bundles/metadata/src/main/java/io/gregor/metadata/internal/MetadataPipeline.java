@@ -24,6 +24,7 @@ import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.apache.kafka.server.config.DefaultSupportedConfigChecker;
+import org.apache.kafka.server.fault.FaultHandler;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ public final class MetadataPipeline implements MetadataFeed, AutoCloseable {
     private final MetadataLoader loader;
     private final SnapshotEmitterMetrics emitterMetrics;
     private final SnapshotGenerator snapshots;
+    private final FaultHandler publishingFaults;
 
     /** Builds the loader and the generator with their threads. No records arrive before {@link #start}. */
     public MetadataPipeline(
@@ -47,6 +49,7 @@ public final class MetadataPipeline implements MetadataFeed, AutoCloseable {
             RaftClient<ApiMessageAndVersion> raft,
             MetadataHealth health,
             AtomicReference<String> snapshotsDisabled) {
+        publishingFaults = health.publishing();
         loaderMetrics = loaderMetrics(health);
         loader = new MetadataLoader.Builder()
                 .setNodeId(config.nodeId())
@@ -84,6 +87,11 @@ public final class MetadataPipeline implements MetadataFeed, AutoCloseable {
     @Override
     public long lastAppliedOffset() {
         return loader.lastAppliedOffset();
+    }
+
+    @Override
+    public FaultHandler publishingFaults() {
+        return publishingFaults;
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class QuotaCallbackSubscription implements AutoCloseable {
         DynamicTopicClusterQuotaPublisher publisher = new DynamicTopicClusterQuotaPublisher(
                 clusterId,
                 nodeId,
-                faults.nonFatal(PART),
+                feed.publishingFaults(),
                 role.property(),
                 managers.clientQuotaCallbackPlugin(),
                 () -> changed(managers, quotas));
