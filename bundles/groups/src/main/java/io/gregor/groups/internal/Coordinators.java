@@ -1,18 +1,14 @@
 package io.gregor.groups.internal;
 
+import io.gregor.internal.replication.CoordinatorLogLoader;
 import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.transactions.TransactionVerification;
 import java.util.Optional;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.internals.Plugin;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.coordinator.common.runtime.CoordinatorLoader;
-import org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl;
-import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
-import org.apache.kafka.coordinator.common.runtime.CoordinatorRecordSerde;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
@@ -31,7 +27,6 @@ import org.apache.kafka.server.util.PartitionMetadataClient;
 import org.apache.kafka.server.util.timer.SystemTimer;
 import org.apache.kafka.server.util.timer.SystemTimerReaper;
 import org.apache.kafka.server.util.timer.Timer;
-import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
  * Builds Kafka's coordinators and their threads on top of this broker's replicas. The caller starts them. Shutting a
@@ -61,7 +56,8 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
         return new GroupCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
                 .withTimer(timer("group-coordinator"))
-                .withLoader(loader(new GroupCoordinatorRecordSerde(), config.offsetsLoadBufferSize()))
+                .withLoader(CoordinatorLogLoader.of(
+                        replicas, new GroupCoordinatorRecordSerde(), config.offsetsLoadBufferSize()))
                 .withWriter(new ReplicaWriter(replicas, parts.verification()))
                 .withCoordinatorRuntimeMetrics(new GroupCoordinatorRuntimeMetrics(metrics))
                 .withGroupCoordinatorMetrics(new GroupCoordinatorMetrics(KafkaYammerMetrics.defaultRegistry(), metrics))
@@ -78,7 +74,8 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
         return new ShareCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
                 .withTimer(timer("share-coordinator"))
-                .withLoader(loader(new ShareCoordinatorRecordSerde(), config.shareCoordinatorLoadBufferSize()))
+                .withLoader(CoordinatorLogLoader.of(
+                        replicas, new ShareCoordinatorRecordSerde(), config.shareCoordinatorLoadBufferSize()))
                 .withWriter(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_LEADER))
                 .withCoordinatorRuntimeMetrics(new ShareCoordinatorRuntimeMetrics(metrics))
                 .withCoordinatorMetrics(new ShareCoordinatorMetrics(metrics))
@@ -88,20 +85,5 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
     /** Creates a timer with two threads: {@code executor-<name>} runs the tasks, and a reaper advances the clock. */
     static Timer timer(String name) {
         return new SystemTimerReaper(name + "-reaper", new SystemTimer(name));
-    }
-
-    private CoordinatorLoader<CoordinatorRecord> loader(CoordinatorRecordSerde serde, int bufferBytes) {
-        return new CoordinatorLoaderImpl<>(
-                Time.SYSTEM,
-                replicas::log,
-                this::endOffset,
-                serde,
-                bufferBytes,
-                CoordinatorLoaderImpl.DEFAULT_COMMIT_INTERVAL_OFFSETS);
-    }
-
-    /** Returns empty once this broker no longer leads the partition, which stops the coordinator from loading it. */
-    private Optional<Long> endOffset(TopicPartition partition) {
-        return replicas.isLeader(partition) ? replicas.log(partition).map(UnifiedLog::logEndOffset) : Optional.empty();
     }
 }

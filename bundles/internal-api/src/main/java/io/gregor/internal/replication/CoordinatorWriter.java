@@ -2,6 +2,7 @@ package io.gregor.internal.replication;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
@@ -10,7 +11,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.coordinator.common.runtime.PartitionWriter;
 import org.apache.kafka.server.LogAppendResult;
 import org.apache.kafka.server.common.RequestLocal;
-import org.apache.kafka.server.partition.PartitionListener;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -29,6 +29,7 @@ public class CoordinatorWriter implements PartitionWriter {
 
     private final Replicas replicas;
     private final short requiredAcks;
+    private final Map<TopicPartition, CommitRelay> relays = new ConcurrentHashMap<>();
 
     /**
      * Creates a writer.
@@ -42,12 +43,19 @@ public class CoordinatorWriter implements PartitionWriter {
 
     @Override
     public void registerListener(TopicPartition partition, Listener listener) {
-        replicas.watch(partition, new HighWatermarkRelay(listener));
+        CommitRelay relay = new CommitRelay(replicas, listener);
+        relays.put(partition, relay);
+        replicas.watch(partition, relay);
+        // Followers may have moved the high watermark since the loader read it, and it may not move again.
+        replicas.log(partition).ifPresent(log -> relay.onHighWatermarkUpdated(partition, log.highWatermark()));
     }
 
     @Override
     public void deregisterListener(TopicPartition partition, Listener listener) {
-        replicas.unwatch(partition, new HighWatermarkRelay(listener));
+        CommitRelay relay = relays.remove(partition);
+        if (relay != null) {
+            replicas.unwatch(partition, relay);
+        }
     }
 
     @Override
@@ -58,6 +66,11 @@ public class CoordinatorWriter implements PartitionWriter {
     @Override
     public long append(
             TopicPartition partition, VerificationGuard guard, MemoryRecords records, short transactionVersion) {
+        CommitRelay relay = relays.get(partition);
+        if (relay != null && relay.hasResigned()) {
+            throw new NotLeaderOrFollowerException(
+                    "leadership moved since the state was loaded: partition=" + partition);
+        }
         TopicIdPartition target =
                 new TopicIdPartition(log(partition).topicId().orElseThrow(() -> notHere(partition)), partition);
         LogAppendResult result = replicas.appendToLeaders(
@@ -95,13 +108,5 @@ public class CoordinatorWriter implements PartitionWriter {
 
     private static NotLeaderOrFollowerException notHere(TopicPartition partition) {
         return new NotLeaderOrFollowerException("partition has no online log here: partition=" + partition);
-    }
-
-    /** Immutable. Two relays to the same listener are equal, so a new relay can deregister an earlier one. */
-    private record HighWatermarkRelay(Listener listener) implements PartitionListener {
-        @Override
-        public void onHighWatermarkUpdated(TopicPartition partition, long offset) {
-            listener.onHighWatermarkUpdated(partition, offset);
-        }
     }
 }

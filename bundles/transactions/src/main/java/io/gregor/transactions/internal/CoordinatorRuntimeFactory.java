@@ -1,11 +1,11 @@
 package io.gregor.transactions.internal;
 
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.replication.CoordinatorLogLoader;
 import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
@@ -15,7 +15,6 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorExecutor;
-import org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorMetrics;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorMetricsShard;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
@@ -27,7 +26,6 @@ import org.apache.kafka.coordinator.common.runtime.MultiThreadedEventProcessor;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
 import org.apache.kafka.server.util.timer.Timer;
-import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +59,7 @@ public final class CoordinatorRuntimeFactory {
                 .withEventProcessor(new MultiThreadedEventProcessor(
                         log, "transaction-log-manager-", threads(), Time.SYSTEM, measured))
                 .withPartitionWriter(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_ALL))
-                .withLoader(new CoordinatorLoaderImpl<>(
-                        Time.SYSTEM,
-                        replicas::log,
-                        partition -> endOffset(replicas, partition),
-                        serde,
-                        settings.loadBufferBytes(),
-                        CoordinatorLoaderImpl.DEFAULT_COMMIT_INTERVAL_OFFSETS))
+                .withLoader(CoordinatorLogLoader.of(replicas, serde, settings.loadBufferBytes()))
                 .withCoordinatorShardBuilderSupplier(() -> new ShardBuilder(shards))
                 .withWriteTimeout(Duration.ofMillis(settings.requestTimeoutMs()))
                 .withCoordinatorRuntimeMetrics(measured)
@@ -83,11 +75,6 @@ public final class CoordinatorRuntimeFactory {
 
     private static int threads() {
         return Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
-    }
-
-    /** Returns empty if this broker is no longer the leader, which stops the load. */
-    private static Optional<Long> endOffset(Replicas replicas, TopicPartition partition) {
-        return replicas.isLeader(partition) ? replicas.log(partition).map(UnifiedLog::logEndOffset) : Optional.empty();
     }
 
     /** Builds a shard from its partition and snapshot registry. Owned by the runtime's event of the partition. */
