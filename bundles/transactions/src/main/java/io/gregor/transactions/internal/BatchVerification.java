@@ -147,9 +147,11 @@ public final class BatchVerification implements TransactionVerification {
     }
 
     private UnifiedLog leaderLog(TopicPartition partition) {
-        UnifiedLog log = replicas.log(partition)
-                .orElseThrow(() -> new UnknownTopicOrPartitionException("no replica here: partition=" + partition));
-        if (!replicas.isLeader(partition)) {
+        UnifiedLog log = replicas.log(partition).orElse(null);
+        if (log == null && replicas.leader(partition).leaderEpoch() < 0) {
+            throw new UnknownTopicOrPartitionException("no such partition: partition=" + partition);
+        }
+        if (log == null || !replicas.isLeader(partition)) {
             throw new NotLeaderOrFollowerException("this broker is not the leader: partition=" + partition);
         }
         return log;

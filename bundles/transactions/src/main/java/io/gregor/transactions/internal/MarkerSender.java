@@ -59,7 +59,7 @@ public final class MarkerSender {
         CompletableFuture<Completion> complete(PreparedTxn ended);
     }
 
-    /** Sends the markers of a prepared transaction, unless they are already in flight. */
+    /** Sends the markers of a prepared transaction, unless they are already in flight in this coordinator epoch. */
     void send(PreparedTxn preparedTxn, Completer completer) {
         PendingMarkers markers = new PendingMarkers(preparedTxn, completer);
         if (pending.compute(preparedTxn.transactionalId(), (id, known) -> newer(known, markers)) != markers) {
@@ -76,7 +76,12 @@ public final class MarkerSender {
         if (known == null) {
             return requested;
         }
-        if (known.preparedTxn().isSameDecision(requested.preparedTxn().prepared())) {
+        int knownEpoch = known.preparedTxn().coordinatorEpoch();
+        int epoch = requested.preparedTxn().coordinatorEpoch();
+        if (knownEpoch > epoch
+                || (knownEpoch == epoch
+                        && known.preparedTxn()
+                                .isSameDecision(requested.preparedTxn().prepared()))) {
             return known;
         }
         known.cancel();

@@ -30,6 +30,10 @@ public final class TransactionCoordinatorShard implements CoordinatorShard<Trans
     private final Supplier<TransactionVersion> serverVersion;
     private final Runnable onLoaded;
     private final TimelineHashMap<String, TxnTransitMetadata> states;
+    private final SnapshotRegistry snapshots;
+
+    /** The previous coordinator may have acknowledged all of this, although the high watermark here is still lower. */
+    private long loadedOffset;
 
     /**
      * @param coordinatorEpoch returns the partition's current leader epoch
@@ -46,11 +50,13 @@ public final class TransactionCoordinatorShard implements CoordinatorShard<Trans
         this.coordinatorEpoch = coordinatorEpoch;
         this.serverVersion = serverVersion;
         this.onLoaded = onLoaded;
+        this.snapshots = snapshots;
         this.states = new TimelineHashMap<>(snapshots, 0);
     }
 
     @Override
     public void onLoaded(CoordinatorMetadataImage image) {
+        loadedOffset = snapshots.epochsList().stream().reduce(0L, Math::max);
         onLoaded.run();
     }
 
@@ -95,11 +101,16 @@ public final class TransactionCoordinatorShard implements CoordinatorShard<Trans
                 List.of(written(transactionalId, next)), new TxnOutcome(decision.error(), next, preparedTxn));
     }
 
-    /** Completes a transaction after all its markers are written. Writes nothing if its state has changed since. */
+    /**
+     * Completes a transaction after all its markers are written. Writes nothing if its state has changed since. Nor
+     * after a new election, whose markers could otherwise arrive in the producer's next transaction.
+     */
     CoordinatorResult<Void, TransactionRecord> complete(PreparedTxn ended, long nowMs) {
         String id = ended.transactionalId();
         TxnTransitMetadata current = states.get(id);
-        if (current == null || !ended.isSameDecision(current)) {
+        if (current == null
+                || !ended.isSameDecision(current)
+                || ended.coordinatorEpoch() != coordinatorEpoch.getAsInt()) {
             return new CoordinatorResult<>(List.of());
         }
         return new CoordinatorResult<>(List.of(written(id, new TxnTransition(id, current, nowMs).complete())));
@@ -149,16 +160,18 @@ public final class TransactionCoordinatorShard implements CoordinatorShard<Trans
         return new CoordinatorResult<>(List.of(), preparedTxns);
     }
 
-    /** The committed state of a transaction; null if the id is unknown. */
+    /** The committed or loaded state of a transaction; null if the id is unknown. */
     @Nullable
     TxnTransitMetadata committed(String transactionalId, long offset) {
-        return states.get(transactionalId, offset);
+        return states.get(transactionalId, Math.max(offset, loadedOffset));
     }
 
-    /** The committed states that match a filter. */
+    /** The committed or loaded states that match a filter. */
     List<Map.Entry<String, TxnTransitMetadata>> committed(
             long offset, Predicate<Map.Entry<String, TxnTransitMetadata>> wanted) {
-        return states.entrySet(offset).stream().filter(wanted).toList();
+        return states.entrySet(Math.max(offset, loadedOffset)).stream()
+                .filter(wanted)
+                .toList();
     }
 
     private PreparedTxn preparedTxn(String transactionalId, TxnTransitMetadata prepared) {

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -39,7 +40,10 @@ public final class TransactionStateManager implements CoordinatorSubscriber.Coor
     private final MarkerSender sender;
     private final Supplier<TransactionVersion> serverVersion;
     private final Time time;
-    private final Map<Integer, Integer> epochs = new ConcurrentHashMap<>();
+
+    /** The leader epoch of each led partition. A shard keeps its entry, so it sees no epoch after its resignation. */
+    private final Map<Integer, AtomicInteger> epochs = new ConcurrentHashMap<>();
+
     private final Set<Integer> recovering = ConcurrentHashMap.newKeySet();
     private volatile int partitions;
 
@@ -64,8 +68,9 @@ public final class TransactionStateManager implements CoordinatorSubscriber.Coor
     }
 
     private TransactionCoordinatorShard shard(int partition, SnapshotRegistry snapshots) {
+        AtomicInteger epoch = epochs.getOrDefault(partition, new AtomicInteger());
         return new TransactionCoordinatorShard(
-                snapshots, partition, () -> epochs.getOrDefault(partition, 0), serverVersion, () -> recover(partition));
+                snapshots, partition, epoch::get, serverVersion, () -> findPrepared(partition));
     }
 
     @Override
@@ -75,12 +80,18 @@ public final class TransactionStateManager implements CoordinatorSubscriber.Coor
 
     @Override
     public void onElection(int partition, int leaderEpoch) {
-        epochs.put(partition, leaderEpoch);
+        AtomicInteger previous = epochs.putIfAbsent(partition, new AtomicInteger(leaderEpoch));
+        if (previous != null) {
+            // The state stays loaded, but a coordinator in between may have fenced the markers of the previous epoch.
+            previous.set(leaderEpoch);
+            findPrepared(partition);
+        }
         runtime.scheduleLoadOperation(log(partition), leaderEpoch);
     }
 
     @Override
     public void onResignation(int partition, OptionalInt leaderEpoch) {
+        epochs.remove(partition);
         runtime.scheduleUnloadOperation(log(partition), leaderEpoch);
         sender.forget(partition);
     }
@@ -186,20 +197,20 @@ public final class TransactionStateManager implements CoordinatorSubscriber.Coor
 
     /**
      * A prepare record may be in the log even though its write failed, for example with a timeout. Searches for
-     * prepared transactions in that case.
+     * prepared transactions in that case. The search itself fails with the writes that it waits for, and is repeated.
      */
     private void recoverAfter(int partition, Throwable fault) {
         Errors error = Errors.forException(Errors.maybeUnwrapException(fault));
-        if (error == Errors.REQUEST_TIMED_OUT || error == Errors.UNKNOWN_SERVER_ERROR) {
-            recover(partition);
+        boolean isInDoubt = error == Errors.REQUEST_TIMED_OUT
+                || error == Errors.NOT_ENOUGH_REPLICAS
+                || error == Errors.UNKNOWN_SERVER_ERROR;
+        if (isInDoubt && recovering.add(partition)) {
+            findPrepared(partition);
         }
     }
 
     /** Sends the markers of all prepared transactions of a partition, once its whole log is committed. */
-    private void recover(int partition) {
-        if (!recovering.add(partition)) {
-            return;
-        }
+    private void findPrepared(int partition) {
         var unused = write("find-decisions", log(partition), TransactionCoordinatorShard::prepared)
                 .whenComplete((preparedTxns, fault) -> {
                     recovering.remove(partition);

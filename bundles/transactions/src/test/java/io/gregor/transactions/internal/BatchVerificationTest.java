@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.replication.Replicas.KnownLeader;
 import io.gregor.internal.transactions.TransactionVerification.Verified;
 import io.gregor.testing.Fake;
 import io.gregor.transactions.internal.BatchVerification.Retry;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BatchVerificationTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final TopicPartition ELSEWHERE = new TopicPartition("t", 1);
+    private static final TopicPartition MOVED = new TopicPartition("t", 2);
     private static final long PRODUCER = 9;
     private static final Retry RETRY = new Retry(20, 100);
 
@@ -54,6 +56,7 @@ class BatchVerificationTest {
         Replicas replicas = Fake.of(Replicas.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "log" -> arguments[0].equals(PARTITION) ? Optional.of(log) : Optional.empty();
             case "isLeader" -> true;
+            case "leader" -> arguments[0].equals(MOVED) ? new KnownLeader(2, 4) : new KnownLeader(-1, -1);
             default -> throw Fake.unexpected(method.getName());
         });
         verification = new BatchVerification(
@@ -155,5 +158,12 @@ class BatchVerificationTest {
         assertThat(verify(TransactionSupportedOperation.ADD_PARTITION, PARTITION))
                 .isNotDone();
         assertThat(requested).hasSize(1);
+    }
+
+    @Test
+    void sendsTheProducerToTheLeaderOfAPartitionThatMovedAway() {
+        CompletableFuture<Verified> verified = verify(TransactionSupportedOperation.ADD_PARTITION, MOVED);
+
+        assertThat(verified.join().errors()).isEqualTo(Map.of(MOVED, Errors.NOT_LEADER_OR_FOLLOWER));
     }
 }

@@ -13,12 +13,14 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
 /** A marker channel whose responses and retries the test triggers. Owned by the test's thread. */
 final class ManualMarkerChannel implements MarkerChannel {
     private final List<Integer> destinations = new ArrayList<>();
+    private final List<Integer> coordinatorEpochs = new ArrayList<>();
     private final Queue<Reply> replies = new ArrayDeque<>();
     private final Queue<Runnable> later = new ArrayDeque<>();
 
     @Override
     public void send(Node destination, TxnMarkerEntry marker, Reply reply) {
         destinations.add(destination.id());
+        coordinatorEpochs.add(marker.coordinatorEpoch());
         replies.add(reply);
     }
 
@@ -29,6 +31,10 @@ final class ManualMarkerChannel implements MarkerChannel {
 
     List<Integer> destinations() {
         return destinations;
+    }
+
+    List<Integer> coordinatorEpochs() {
+        return coordinatorEpochs;
     }
 
     void respond(Map<TopicPartition, Errors> errors) {

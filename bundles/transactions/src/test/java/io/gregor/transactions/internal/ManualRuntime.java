@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -29,19 +30,21 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntimeMetricsImpl;
 import org.apache.kafka.coordinator.common.runtime.PartitionWriter;
 import org.apache.kafka.server.util.timer.Timer;
+import org.apache.kafka.server.util.timer.TimerTask;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's coordinator runtime with in-memory logs that commit immediately. The test runs its events. Owned by the
+ * Kafka's coordinator runtime with in-memory logs. The test runs its events. Owned by the
  * test's thread.
  */
 final class ManualRuntime implements TransactionStateManager.RuntimeSource, AutoCloseable {
     private final Metrics metrics = new Metrics();
     private final Events events = new Events();
     private final Logs logs = new Logs();
+    private final List<TimerTask> timeouts = new ArrayList<>();
     private final Map<Integer, List<TransactionRecord>> stored = new HashMap<>();
 
     /** Sets the records that a partition loads. */
@@ -60,6 +63,28 @@ final class ManualRuntime implements TransactionStateManager.RuntimeSource, Auto
         logs.error = error;
     }
 
+    /** Stops the high watermarks, as a slow follower does. A partition that is loaded now has none. */
+    void pauseFollowers() {
+        logs.areFollowersPaused = true;
+    }
+
+    /** Commits everything that a partition has, and all later appends. */
+    void resumeFollowers(int partition) {
+        logs.areFollowersPaused = false;
+        logs.commit(new TopicPartition(Topic.TRANSACTION_STATE_TOPIC_NAME, partition));
+    }
+
+    /** Lets the writes time out that wait for followers. */
+    void timeOut() {
+        timeouts.forEach(TimerTask::run);
+        timeouts.clear();
+    }
+
+    /** Runs the next event. */
+    void step() {
+        events.waiting.remove().run();
+    }
+
     /** Runs events until the queue is empty. */
     void run() {
         for (CoordinatorEvent event = events.waiting.poll(); event != null; event = events.waiting.poll()) {
@@ -74,7 +99,8 @@ final class ManualRuntime implements TransactionStateManager.RuntimeSource, Auto
                 .withTime(Time.SYSTEM)
                 .withTimer(Fake.of(
                         Timer.class,
-                        (proxy, method, arguments) -> method.getName().equals("size") ? 0 : null))
+                        (proxy, method, arguments) ->
+                                method.getName().equals("add") ? timeouts.add((TimerTask) arguments[0]) : null))
                 .withLogPrefix("")
                 .withLogContext(new LogContext())
                 .withEventProcessor(events)
@@ -86,7 +112,7 @@ final class ManualRuntime implements TransactionStateManager.RuntimeSource, Auto
                 .withCoordinatorMetrics(new CoordinatorRuntimeFactory.NoMetrics())
                 .withSerializer(new TransactionRecordSerde())
                 .withCompression(Compression.NONE)
-                .withAppendLingerMs(OptionalInt.of(0))
+                .withAppendLingerMs(OptionalInt.empty())
                 .withExecutorService(Executors.newSingleThreadExecutor())
                 .withCachedBufferMaxBytesSupplier(() -> 1_000_000)
                 .build();
@@ -118,6 +144,7 @@ final class ManualRuntime implements TransactionStateManager.RuntimeSource, Auto
         private final Map<Integer, Long> ends = new HashMap<>();
         private final Map<Integer, List<Listener>> listeners = new HashMap<>();
         private @Nullable Errors error;
+        private boolean areFollowersPaused;
 
         @Override
         public void registerListener(TopicPartition partition, Listener listener) {
@@ -147,10 +174,16 @@ final class ManualRuntime implements TransactionStateManager.RuntimeSource, Auto
                 end++;
             }
             ends.put(partition.partition(), end);
-            for (Listener listener : listeners.getOrDefault(partition.partition(), List.of())) {
-                listener.onHighWatermarkUpdated(partition, end);
+            if (!areFollowersPaused) {
+                commit(partition);
             }
             return end;
+        }
+
+        void commit(TopicPartition partition) {
+            for (Listener listener : listeners.getOrDefault(partition.partition(), List.of())) {
+                listener.onHighWatermarkUpdated(partition, ends.get(partition.partition()));
+            }
         }
 
         @Override
@@ -174,7 +207,9 @@ final class ManualRuntime implements TransactionStateManager.RuntimeSource, Auto
                 shard.replay(offset, -1, (short) -1, record);
                 offset++;
                 shard.updateLastWrittenOffset(offset);
-                shard.updateLastCommittedOffset(offset);
+                if (!logs.areFollowersPaused) {
+                    shard.updateLastCommittedOffset(offset);
+                }
             }
             logs.ends.put(partition.partition(), offset);
             return CompletableFuture.completedFuture(new LoadSummary(0, 0, 0, offset, 0));

@@ -186,6 +186,21 @@ class MarkerSenderTest {
         assertThat(completed).isEmpty();
     }
 
+    @Test
+    void sendsADecisionAgainOnlyForALaterCoordinatorEpoch() {
+        images.topic("topic", Images.ELSEWHERE);
+        send();
+        PreparedTxn reloaded = new PreparedTxn(3, 9, States.ID, preparedTxn.prepared());
+
+        sender.send(reloaded, this::complete);
+        send();
+
+        assertThat(channel.coordinatorEpochs()).containsExactly(7, 9);
+        channel.respond(Map.of(PARTITION, Errors.TRANSACTION_COORDINATOR_FENCED));
+        channel.respond(Map.of(PARTITION, Errors.NONE));
+        assertThat(completed).containsExactly(reloaded);
+    }
+
     private void send() {
         sender.send(preparedTxn, this::complete);
     }

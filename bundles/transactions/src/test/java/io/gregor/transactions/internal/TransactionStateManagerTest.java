@@ -15,6 +15,8 @@ import org.apache.kafka.server.common.TransactionVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TransactionStateManagerTest {
     private static final TransactionVersion V2 = TransactionVersion.TV_2;
@@ -159,6 +161,91 @@ class TransactionStateManagerTest {
         CompletableFuture<TxnOutcome> refused = decide();
         runtime.run();
         assertThat(refused).isCompletedWithValueMatching(outcome -> outcome.error() == Errors.NOT_COORDINATOR);
+    }
+
+    @Test
+    void aDecisionThatTimedOutIsCarriedOutWhenTheFollowersHaveIt() {
+        elect();
+        runtime.pauseFollowers();
+        CompletableFuture<TxnOutcome> late = decide();
+        for (int timeouts = 0; timeouts < 2; timeouts++) {
+            runtime.run();
+            runtime.timeOut();
+        }
+        runtime.run();
+        assertThat(late).isCompletedWithValueMatching(outcome -> outcome.error() == Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(channel.isEmpty()).isTrue();
+
+        runtime.resumeFollowers(partition);
+        runtime.run();
+
+        assertThat(channel.coordinatorEpochs()).containsExactly(EPOCH);
+    }
+
+    @Test
+    void resignationFailsADecisionThatTheFollowersLack() {
+        elect();
+        runtime.pauseFollowers();
+        CompletableFuture<TxnOutcome> pending = decide();
+        runtime.run();
+
+        stateManager.onResignation(partition, OptionalInt.of(EPOCH + 1));
+        runtime.run();
+
+        assertThat(pending).isCompletedWithValueMatching(outcome -> outcome.error() == Errors.NOT_COORDINATOR);
+        assertThat(channel.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aLoadedDecisionBeyondTheHighWatermarkIsVisibleButItsMarkersWait() {
+        runtime.store(partition, record(States.prepared(5, TransactionResult.COMMIT, V2)));
+        runtime.pauseFollowers();
+
+        elect();
+
+        assertThat(state()).isEqualTo(TransactionState.PREPARE_COMMIT);
+        assertThat(channel.isEmpty()).isTrue();
+        runtime.resumeFollowers(partition);
+        runtime.run();
+        assertThat(channel.coordinatorEpochs()).containsExactly(EPOCH);
+    }
+
+    @Test
+    void aLoadedDecisionIsCarriedOutAlthoughTheFirstAppendFails() {
+        runtime.store(
+                partition,
+                record(States.prepared(5, TransactionResult.COMMIT, V2)),
+                new TransactionRecord("unused", States.empty(1), V2));
+        runtime.refuseAppends(Errors.NOT_ENOUGH_REPLICAS);
+        stateManager.onElection(partition, EPOCH);
+        runtime.step();
+        CompletableFuture<TxnOutcome> first = stateManager.change(
+                "add",
+                States.ID,
+                shard -> shard.change("unused", nowMs, transition -> TxnDecision.to(States.ongoing(1, V2))));
+
+        runtime.run();
+
+        assertThat(first).isCompletedWithValueMatching(outcome -> outcome.error() == Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(channel.coordinatorEpochs()).containsExactly(EPOCH);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "TRANSACTION_COORDINATOR_FENCED"})
+    void afterAnElectionWithoutResignationOnlyMarkersOfTheNewEpochComplete(Errors ofOldMarker) {
+        elect();
+        decide();
+        runtime.run();
+
+        stateManager.onElection(partition, EPOCH + 2);
+        channel.respond(Map.of(States.PARTITION, ofOldMarker));
+        runtime.run();
+
+        assertThat(channel.coordinatorEpochs()).containsExactly(EPOCH, EPOCH + 2);
+        assertThat(state()).isEqualTo(TransactionState.PREPARE_COMMIT);
+        channel.respond(Map.of(States.PARTITION, Errors.NONE));
+        runtime.run();
+        assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
     }
 
     private void elect() {
