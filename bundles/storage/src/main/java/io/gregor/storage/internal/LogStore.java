@@ -58,6 +58,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     private final CordonedDirectories cordoned;
     private final LiveLogSettings settings;
     private final DirectoryDescriber describer;
+    private final OptionalLong previousBrokerEpoch;
 
     private volatile long brokerEpoch = -1;
     private volatile boolean isLoaded;
@@ -80,6 +81,8 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
         directories = node.logDirs().stream().map(FilteredDirectory::new).toList();
         failureChannel = new ExplainingFailureChannel(node.logDirs().size());
         manager = manager(node, identity, configs, time);
+        // Loading the logs deletes these files, and can begin before the broker registers.
+        previousBrokerEpoch = manager.readBrokerEpochFromCleanShutdownFiles();
         failures = new DirectoryFailures(failureChannel, manager, onAllFailed);
         cordoned = new CordonedDirectories(manager, values.cordonedLogDirs());
         settings = new LiveLogSettings(node, manager, scheduler, cordoned);
@@ -230,7 +233,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
 
     @Override
     public OptionalLong previousBrokerEpoch() {
-        return manager.readBrokerEpochFromCleanShutdownFiles();
+        return previousBrokerEpoch;
     }
 
     @Override

@@ -13,12 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,5 +212,42 @@ class LogStoreTest {
             assertThat(cleaner.isAwake()).isTrue();
             assertThat(cleaner.cleanerCount()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void remembersTheEpochOfACleanStopAfterTheLogsAreLoaded() throws Exception {
+        try (LogStore store = open(1)) {
+            store.start(MetadataImage.EMPTY);
+            store.brokerEpoch(17);
+        }
+        try (LogStore store = open(1)) {
+            store.start(MetadataImage.EMPTY);
+
+            assertThat(store.previousBrokerEpoch()).hasValue(17);
+        }
+    }
+
+    // KAFKA-13315
+    @Test
+    void backgroundWorkEndsBeforeTheLogsAreClosed() throws Exception {
+        CompletableFuture<Void> running = new CompletableFuture<>();
+        Future<?> work;
+        try (LogStore store = open(1)) {
+            store.start(TestLogs.topicOn(1));
+            UnifiedLog log = TestLogs.create(store);
+            KafkaScheduler scheduler = (KafkaScheduler) store.scheduler();
+            work = scheduler.scheduleOnce("retention", () -> {
+                running.complete(null);
+                await().until(() -> !scheduler.isStarted());
+                MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]));
+                assertThat(catchThrowable(() -> log.appendAsLeader(records, 0))).isNull();
+                events.add("used the log");
+            });
+            running.join();
+        }
+
+        assertThat(work).isDone();
+        assertThat(events).containsExactly("used the log");
+        assertThat(home.resolve("logs0/.kafka_cleanshutdown")).exists();
     }
 }
