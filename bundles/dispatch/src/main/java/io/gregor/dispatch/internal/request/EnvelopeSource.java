@@ -8,8 +8,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
 import org.apache.kafka.common.requests.EnvelopeResponse;
-import org.apache.kafka.common.requests.RequestUtils;
-import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,27 +79,12 @@ public final class EnvelopeSource implements RequestSource {
 
     @Override
     public void respond(ApiMessage message) {
-        if (request.recordAndGetThrottleTimeMs() > 0) {
-            respond(request.toResponse(message));
-            return;
-        }
-        ResponseHeader header = request.responseHeader();
-        ByteBuffer payload =
-                RequestUtils.serialize(header.data(), header.headerVersion(), message, request.responseVersion());
-        request.response().claimUnlessFiltered();
-        request.response().record(message);
-        envelope.respond(new EnvelopeResponse(payload, Errors.NONE));
+        respond(request.toResponse(message));
     }
 
     @Override
     public void respondBytes(ByteBuffer body, @Nullable Map<Errors, Integer> errorCounts) {
-        if (request.recordAndGetThrottleTimeMs() > 0 && request.isKafkaApi()) {
-            respond(request.toResponse(body));
-            return;
-        }
-        request.response().claimUnlessFiltered();
-        request.response().record(body, errorCounts);
-        envelope.respond(new EnvelopeResponse(SerializedResponse.payload(request.responseHeader(), body), Errors.NONE));
+        respond(request.toResponse(body));
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.nio.ByteOrder;
 import org.apache.kafka.common.network.ByteBufferSend;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.network.TransferableChannel;
-import org.apache.kafka.common.requests.ResponseHeader;
 
 /** Immutable. Puts length and response header before a body that is serialized already. */
 final class SerializedResponse {
@@ -32,16 +31,6 @@ final class SerializedResponse {
         }
         body.get(body.position(), first, Integer.BYTES + headerBytes, bodyBytes);
         return new FrameSend(ByteBuffer.wrap(first));
-    }
-
-    /** Header and body in one buffer, as they go into an envelope. */
-    static ByteBuffer payload(ResponseHeader header, ByteBuffer body) {
-        int headerBytes = headerBytes(header.headerVersion());
-        return ByteBuffer.allocate(headerBytes + body.remaining())
-                .putInt(header.correlationId())
-                .position(headerBytes)
-                .put(body.duplicate())
-                .flip();
     }
 
     /** A response header is the correlation id. A flexible header adds a zero byte: no tagged fields. */

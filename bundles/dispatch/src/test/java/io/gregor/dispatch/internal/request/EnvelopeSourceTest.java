@@ -180,6 +180,16 @@ class EnvelopeSourceTest {
         assertThat(envelope.error()).isEqualTo(Errors.UNSUPPORTED_VERSION);
     }
 
+    @Test
+    void notControllerInAMessageOrInBytesIsTheErrorOfTheEnvelope() {
+        CreateTopicsResponseData message = response(Errors.NOT_CONTROLLER).data();
+        ByteBuffer bytes =
+                MessageUtil.toByteBufferAccessor(message, INNER_VERSION).buffer();
+
+        assertThat(responseTo(request -> request.respond(message)).error()).isEqualTo(Errors.NOT_CONTROLLER);
+        assertThat(responseTo(request -> request.respondBytes(bytes)).error()).isEqualTo(Errors.NOT_CONTROLLER);
+    }
+
     private EnvelopeResponse responseTo(RequestHandler handler) {
         handle(handler);
         return (EnvelopeResponse) parse(connection.posted.peek());
