@@ -83,11 +83,7 @@ public final class MetadataHandler implements RequestHandler {
             return;
         }
         MetadataResponseBuilder builder = new MetadataResponseBuilder(
-                responseCache.view(),
-                authorization,
-                identity.clusterId(),
-                autoCreate ? autoTopics : null,
-                request.context());
+                responseCache.view(), authorization, identity, autoCreate ? autoTopics : null, request.context());
         MetadataResponseBuilder.Result result = builder.build(request.body(MetadataRequest.class));
         MetadataResponse response = new MetadataResponse(result.response(), request.apiVersion());
         if (isOpen && authorization.isOpen() && result.isCacheable()) {

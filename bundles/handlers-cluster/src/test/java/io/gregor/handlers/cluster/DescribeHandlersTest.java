@@ -115,6 +115,20 @@ class DescribeHandlersTest {
         assertThat(token.answer(SaslAuthenticateResponse.class).error()).isEqualTo(Errors.ILLEGAL_SASL_STATE);
     }
 
+    @Test
+    void partitionWithoutALeaderShowsItsEligibleAndOfflineReplicas() {
+        metadata.serve(Images.with(metadata.image(), 2, Images.leaderless(Images.TOPIC_ID)));
+
+        DescribeTopicPartitionsResponseData response = topics(new DescribeTopicPartitionsRequestData());
+
+        assertThat(response.topics().find("a").partitions()).singleElement().satisfies(partition -> {
+            assertThat(partition.leaderId()).isEqualTo(-1);
+            assertThat(partition.eligibleLeaderReplicas()).containsExactly(2);
+            assertThat(partition.lastKnownElr()).containsExactly(1);
+            assertThat(partition.offlineReplicas()).containsExactly(2);
+        });
+    }
+
     private DescribeClusterResponseData cluster(int version, DescribeClusterRequestData body) {
         FakeRequest request = FakeRequest.parsed(ApiKeys.DESCRIBE_CLUSTER, version, body);
         new DescribeClusterHandler(metadata, authorization, FakeNodeConfig.IDENTITY).handle(request);

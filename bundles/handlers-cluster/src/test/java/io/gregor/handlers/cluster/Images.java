@@ -50,6 +50,16 @@ final class Images {
                 .setLogDirs(List.of(new Uuid(2, id)));
     }
 
+    /** A partition on the brokers 1 and 2 that waits for 2, its only eligible leader. */
+    static PartitionRecord leaderless(Uuid topic) {
+        return partition(topic, -1)
+                .setReplicas(List.of(1, 2))
+                .setDirectories(List.of(new Uuid(2, 1), new Uuid(2, 2)))
+                .setIsr(List.of())
+                .setEligibleLeaderReplicas(List.of(2))
+                .setLastKnownElr(List.of(1));
+    }
+
     static TopicRecord topic(String name, Uuid id) {
         return new TopicRecord().setName(name).setTopicId(id);
     }

@@ -193,6 +193,27 @@ class MetadataHandlerTest {
         assertThat(plain.clusterAuthorizedOperations()).isEqualTo(OMITTED);
     }
 
+    @Test
+    void cachedResponseSendsAdminClientsToTheBrokerThatResponds() {
+        for (int offset = 2; offset < 22; offset++) {
+            metadata.serve(Images.with(image, offset, Images.broker(3, false), Images.broker(4, false)));
+
+            assertThat(ask(12, named("t")).controllerId()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void replicaOnAFencedBrokerIsOffline() {
+        metadata.serve(Images.with(image, 2, Images.leaderless(Images.TOPIC_ID)));
+
+        assertThat(theOnly(ask(12, named("t"))).partitions()).singleElement().satisfies(partition -> {
+            assertThat(partition.errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
+            assertThat(partition.replicaNodes()).containsExactly(1, 2);
+            assertThat(partition.isrNodes()).isEmpty();
+            assertThat(partition.offlineReplicas()).containsExactly(2);
+        });
+    }
+
     private MetadataHandler handler(String autoCreate) {
         MetadataHandler made = new MetadataHandler(
                 metadata,

@@ -2,6 +2,7 @@ package io.gregor.handlers.cluster.internal;
 
 import io.gregor.internal.broker.AutoTopicCreation;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.node.NodeIdentity;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -37,7 +38,7 @@ public final class MetadataResponseBuilder {
 
     private final MetadataCache view;
     private final Authorization authorization;
-    private final String clusterId;
+    private final NodeIdentity identity;
     private final @Nullable AutoTopicCreation autoTopics;
     private final RequestContext context;
     private boolean isCacheable = true;
@@ -54,12 +55,12 @@ public final class MetadataResponseBuilder {
     public MetadataResponseBuilder(
             MetadataCache view,
             Authorization authorization,
-            String clusterId,
+            NodeIdentity identity,
             @Nullable AutoTopicCreation autoTopics,
             RequestContext context) {
         this.view = view;
         this.authorization = authorization;
-        this.clusterId = clusterId;
+        this.identity = identity;
         this.autoTopics = autoTopics;
         this.context = context;
     }
@@ -210,8 +211,8 @@ public final class MetadataResponseBuilder {
 
     private MetadataResponseData response(MetadataRequest request, List<MetadataResponseTopic> topics) {
         MetadataResponseData response = new MetadataResponseData()
-                .setClusterId(clusterId)
-                .setControllerId(view.getRandomAliveBrokerId().orElse(MetadataResponse.NO_CONTROLLER_ID))
+                .setClusterId(identity.clusterId())
+                .setControllerId(controllerId())
                 .setClusterAuthorizedOperations(clusterOperations(request));
         for (Node broker : view.getAliveBrokerNodes(context.listenerName)) {
             response.brokers()
@@ -223,6 +224,16 @@ public final class MetadataResponseBuilder {
         }
         topics.forEach(response.topics()::add);
         return response;
+    }
+
+    /**
+     * The broker that forwards an admin client's requests. Kafka draws one for each response. A cached response would
+     * keep naming one that has died, so this broker names itself unless it is fenced.
+     */
+    private int controllerId() {
+        return view.hasAliveBroker(identity.nodeId())
+                ? identity.nodeId()
+                : view.getRandomAliveBrokerId().orElse(MetadataResponse.NO_CONTROLLER_ID);
     }
 
     private int clusterOperations(MetadataRequest request) {
