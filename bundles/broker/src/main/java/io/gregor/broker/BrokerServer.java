@@ -26,8 +26,10 @@ import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.internal.transport.ListenerRegistrar;
+import io.gregor.internal.transport.ListenersPrepared;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
@@ -46,6 +48,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,6 +83,7 @@ public final class BrokerServer {
     private final ProducerIdBlocks producerIds;
     private final ServiceRegistrations services;
     private final Thread starter;
+    private final CompletableFuture<Void> listenersPrepared = new CompletableFuture<>();
     private volatile boolean isStopping;
 
     /**
@@ -124,6 +129,14 @@ public final class BrokerServer {
         starter.start();
     }
 
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindPrepared(ListenersPrepared prepared) {
+        listenersPrepared.complete(null);
+    }
+
+    /** Does nothing: the service goes only when the node stops. */
+    void unbindPrepared(ListenersPrepared prepared) {}
+
     /** A failure ends the node. If another component has reported the cause first, the operator sees that report. */
     private void startUp() {
         try {
@@ -138,6 +151,7 @@ public final class BrokerServer {
             services.add(ProducerIds.class, producerIds);
             registration.caughtUp().get();
             services.add(ListenerRegistrar.class, registrar);
+            listenersPrepared.get(); // an unfenced broker is elected, so it must not wait for a slow plugin then
             registration.unfence().get();
             LOGGER.info("broker is unfenced: epoch={}", registration.epoch());
             producerIds.prefetch();

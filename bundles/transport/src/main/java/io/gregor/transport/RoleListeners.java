@@ -21,11 +21,13 @@ import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ListenerRegistrar;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.internal.transport.ListenersPrepared;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.transport.internal.limits.AddressRateSubscriber;
 import io.gregor.transport.internal.listener.SocketServer;
 import io.gregor.transport.internal.security.SecurityServices;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
 import org.apache.kafka.common.utils.Utils;
@@ -67,6 +69,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     private final ServiceRegistrations whileOpen;
     private final PublishedListeners published;
     private final SocketServer socketServer;
+    private final AtomicBoolean wasPrepared = new AtomicBoolean();
     private volatile PluginClasses classes = Utils.class::getClassLoader;
     private volatile boolean areAllStarted;
     private volatile boolean isReady;
@@ -292,7 +295,13 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         EngineThread.run(classes.loader(), () -> {
             socketServer.prepare(areAllStarted && arePluginsStarted);
             socketServer.renew();
-            if (isReady && arePluginsStarted && socketServer.intake().current() != null && socketServer.open()) {
+            if (!arePluginsStarted || socketServer.intake().current() == null) {
+                return;
+            }
+            if (socketServer.isPrepared() && !wasPrepared.getAndSet(true)) {
+                registrations.add(ListenersPrepared.class, new ListenersPrepared() {});
+            }
+            if (isReady && socketServer.open()) {
                 whileOpen.add(ListenersOpen.class, new ListenersOpen() {});
             }
         });

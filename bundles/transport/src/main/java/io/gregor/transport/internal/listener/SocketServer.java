@@ -173,10 +173,15 @@ public final class SocketServer {
         }
     }
 
+    /** Whether the ports are bound and wait only for {@link #open}. */
+    public boolean isPrepared() {
+        return phase.get() == Phase.BOUND
+                && listeners.stream().allMatch(listener -> listener.setup().channels() != null);
+    }
+
     /** Opens all listeners once all are prepared. Returns true to the one call that has opened them. */
     public boolean open() {
-        if (listeners.stream().anyMatch(listener -> listener.setup().channels() == null)
-                || !phase.compareAndSet(Phase.BOUND, Phase.OPENING)) {
+        if (!isPrepared() || !phase.compareAndSet(Phase.BOUND, Phase.OPENING)) {
             return false;
         }
         try {
