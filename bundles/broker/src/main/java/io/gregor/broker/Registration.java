@@ -60,8 +60,8 @@ import org.slf4j.LoggerFactory;
         service = Registration.class)
 public final class Registration {
     private static final Logger LOGGER = LoggerFactory.getLogger(Registration.class);
-    /** How long controlled shutdown waits for the controller to move leadership away; the same as in Kafka. */
-    private static final long CONTROLLED_SHUTDOWN_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(5);
+    /** Kafka waits five minutes. The launcher ends the process after three, and the logs must be closed before. */
+    private static final long CONTROLLED_SHUTDOWN_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(2);
 
     /**
      * The limit for controlled shutdown after a fatal fault. A controller on another node responds at once, and the one
@@ -185,8 +185,16 @@ public final class Registration {
         CompletableFuture<Void> shutdown = lifecycle.controlledShutdownFuture().copy();
         shutdown.orTimeout(CONTROLLED_SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         faults.broken().thenRun(() -> shutdown.orTimeout(SHUTDOWN_AFTER_FAULT_TIMEOUT_MS, TimeUnit.MILLISECONDS));
+        // The last nodes of a cluster that stops have no quorum. A controller would fence a broker after this time.
+        long silenceMs = Math.max(
+                values.getInt(KRaftConfigs.BROKER_SESSION_TIMEOUT_MS_CONFIG), 3L * values.brokerHeartbeatIntervalMs());
         try {
+            while (!shutdown.isDone()) {
+                CompletableFuture.anyOf(shutdown, channel.nextSuccess()).get(silenceMs, TimeUnit.MILLISECONDS);
+            }
             shutdown.get();
+        } catch (TimeoutException silence) {
+            LOGGER.warn("no controller responds, stopping without controlled shutdown: waitedMs={}", silenceMs);
         } catch (ExecutionException fault) {
             if (fault.getCause() instanceof TimeoutException) {
                 LOGGER.error("controlled shutdown timed out, stopping without it");

@@ -2,8 +2,10 @@ package io.gregor.internal.registration;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.NodeApiVersions;
 import org.apache.kafka.common.protocol.Errors;
@@ -30,6 +32,8 @@ public final class RegistrationChannel implements NodeToControllerChannelManager
 
     private final NodeToControllerChannelManager channel;
     private final Rewriter rewriter;
+    private final AtomicReference<CompletableFuture<Void>> nextSuccess =
+            new AtomicReference<>(new CompletableFuture<>());
 
     @GuardedBy("this")
     private ListenerInfo listeners = ListenerInfo.create(List.of());
@@ -71,6 +75,11 @@ public final class RegistrationChannel implements NodeToControllerChannelManager
         return result;
     }
 
+    /** Completes with the next response without an error, which shows that a controller is active. */
+    public CompletableFuture<Void> nextSuccess() {
+        return Objects.requireNonNull(nextSuccess.get());
+    }
+
     @Override
     public void start() {
         channel.start();
@@ -95,7 +104,7 @@ public final class RegistrationChannel implements NodeToControllerChannelManager
             sent = registration;
             sentListeners = listeners;
         }
-        channel.sendRequest(registration == null ? request : registration, done);
+        channel.sendRequest(registration == null ? request : registration, new SuccessWatch(done));
     }
 
     @Override
@@ -117,6 +126,28 @@ public final class RegistrationChannel implements NodeToControllerChannelManager
             throw new IllegalStateException("this node has not registered yet");
         }
         sendRequest(sent, amendment);
+    }
+
+    /** Completes {@link #nextSuccess} and passes the response on. */
+    private final class SuccessWatch implements ControllerRequestCompletionHandler {
+        private final ControllerRequestCompletionHandler next;
+
+        SuccessWatch(ControllerRequestCompletionHandler next) {
+            this.next = next;
+        }
+
+        @Override
+        public void onTimeout() {
+            next.onTimeout();
+        }
+
+        @Override
+        public void onComplete(ClientResponse response) {
+            if (response.hasResponse() && Amendment.error(response) == Errors.NONE) {
+                nextSuccess.getAndSet(new CompletableFuture<>()).complete(null);
+            }
+            next.onComplete(response);
+        }
     }
 
     /** Handles the response to one amended registration, and retries it after a timeout. */
