@@ -13,6 +13,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.internal.replication.Replicas.SessionFetch;
 import io.gregor.internal.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,23 +87,30 @@ public final class FetchHandler implements RequestHandler {
         // A follower may learn of a new topic before this broker shows it to clients.
         MetadataCache cache = fetch.isFromFollower() ? replicas.appliedMetadata() : metadata.cache();
         Map<Uuid, String> names = fetch.version() >= TOPIC_IDS ? cache.topicIdsToNames() : Map.of();
+        Map<TopicIdPartition, FetchRequest.PartitionData> changed = fetch.fetchData(names);
+        List<TopicIdPartition> forgotten = fetch.forgottenTopics(names);
         FetchContext session = replicas.fetchSessions()
-                .newContext(
-                        fetch.version(),
-                        fetch.metadata(),
-                        fetch.isFromFollower(),
-                        fetch.fetchData(names),
-                        fetch.forgottenTopics(names),
-                        names);
+                .newContext(fetch.version(), fetch.metadata(), fetch.isFromFollower(), changed, forgotten, names);
         FetchResponseBuilder builder = new FetchResponseBuilder(
                 fetch.version(), session, new LeaderEndpoints(replicas, cache, context.listenerName));
-        List<PartitionFetch> requested = allowed(context, fetch.isFromFollower(), cache, session, builder);
-        if (requested.isEmpty()) {
-            respond(request, fetch, builder, requested, List.of());
-            return;
+        boolean isRefused = fetch.isFromFollower() && !mayFollow(context);
+        Runnable forceComplete = null;
+        if (fetch.isFromFollower() && !isRefused && session instanceof FetchContext.IncrementalFetchContext) {
+            forceComplete = replicas.fetchInSession(
+                    params(fetch, context),
+                    new SessionFetch(fetch.metadata(), session, changed, !forgotten.isEmpty()),
+                    (requested, read) -> respond(request, fetch, builder, requested, read));
+        } else {
+            List<PartitionFetch> requested = isRefused
+                    ? refuseAll(session, builder)
+                    : allowed(context, fetch.isFromFollower(), cache, session, builder);
+            if (requested.isEmpty()) {
+                respond(request, fetch, builder, requested, List.of());
+            } else {
+                forceComplete = replicas.fetch(
+                        params(fetch, context), requested, read -> respond(request, fetch, builder, requested, read));
+            }
         }
-        Runnable forceComplete = replicas.fetch(
-                params(fetch, context), requested, read -> respond(request, fetch, builder, requested, read));
         if (forceComplete != null) {
             request.onForceComplete(forceComplete);
         }
@@ -141,6 +149,11 @@ public final class FetchHandler implements RequestHandler {
         return isMeasured ? ByteQuotas.recordFetch(current, request, builder.size(partitions)) : 0;
     }
 
+    private static List<PartitionFetch> refuseAll(FetchContext session, FetchResponseBuilder builder) {
+        session.foreachPartition((partition, request) -> builder.refuse(partition, Errors.TOPIC_AUTHORIZATION_FAILED));
+        return List.of();
+    }
+
     private List<PartitionFetch> allowed(
             RequestContext context,
             boolean isFollower,
@@ -148,11 +161,8 @@ public final class FetchHandler implements RequestHandler {
             FetchContext session,
             FetchResponseBuilder builder) {
         List<PartitionFetch> requested = new ArrayList<>();
-        boolean isRefused = isFollower && !mayFollow(context);
         session.foreachPartition((partition, request) -> {
-            if (isRefused) {
-                builder.refuse(partition, Errors.TOPIC_AUTHORIZATION_FAILED);
-            } else if (partition.topic() == null) {
+            if (partition.topic() == null) {
                 builder.refuse(partition, Errors.UNKNOWN_TOPIC_ID);
             } else {
                 requested.add(new PartitionFetch(partition, request));

@@ -184,6 +184,19 @@ class FetchHandlerTest {
     }
 
     @Test
+    void followerIsAuthorizedInEachFetchOfItsSession() {
+        var requested = Map.of(partition("t"), new FetchRequest.PartitionData(TOPIC_ID, 0, -1, 1000, Optional.empty()));
+        FetchRequest.Builder fetch = FetchRequest.Builder.forReplica((short) 17, 5, -1, 500, 1, requested);
+        int session = handle(fetch.metadata(FetchMetadata.INITIAL).build()).sessionId();
+        fixture.authorization().deny("CLUSTER_ACTION kafka-cluster");
+
+        FetchResponseData response =
+                handle(fetch.metadata(FetchMetadata.newIncremental(session)).build());
+
+        assertThat(error(response, 0)).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    @Test
     void sessionSendsOnlyWhatIsNew() {
         FetchResponseData first = handle(request(13, FetchMetadata.INITIAL, partition("t")));
         assertThat(first.sessionId()).isPositive();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -13,9 +14,11 @@ import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
 import org.apache.kafka.metadata.MetadataCache;
+import org.apache.kafka.server.FetchContext;
 import org.apache.kafka.server.FetchManager;
 import org.apache.kafka.server.LogAppendResult;
 import org.apache.kafka.server.common.RequestLocal;
@@ -58,6 +61,19 @@ public interface Replicas {
 
     /** One partition of a fetch request. */
     record PartitionFetch(TopicIdPartition partition, FetchRequest.PartitionData request) {}
+
+    /**
+     * A follower's incremental fetch, which {@link #fetchSessions} has accepted.
+     *
+     * @param context has all partitions of the session
+     * @param changed the partitions that the request names
+     * @param forgets whether the request removes partitions from the session
+     */
+    record SessionFetch(
+            FetchMetadata metadata,
+            FetchContext context,
+            Map<TopicIdPartition, FetchRequest.PartitionData> changed,
+            boolean forgets) {}
 
     /** Receives the results of an append. */
     interface AppendListener {
@@ -135,6 +151,15 @@ public interface Replicas {
      */
     @Nullable
     Runnable fetch(FetchParams params, List<PartitionFetch> partitions, Consumer<List<FetchPartitionData>> done);
+
+    /**
+     * Reads as {@link #fetch} does, but leaves out the partitions of which the follower has and knows everything.
+     *
+     * @param done called once, on any thread, with the partitions that were read and their results, in the same order
+     */
+    @Nullable
+    Runnable fetchInSession(
+            FetchParams params, SessionFetch fetch, BiConsumer<List<PartitionFetch>, List<FetchPartitionData>> done);
 
     /** The incremental fetch sessions of this broker (KIP-227). */
     FetchManager fetchSessions();

@@ -28,6 +28,7 @@ import io.gregor.replication.internal.partition.Purgatories;
 import io.gregor.replication.internal.partition.ReplicaMetrics;
 import io.gregor.replication.internal.request.FetchReader;
 import io.gregor.replication.internal.request.FetchSessions;
+import io.gregor.replication.internal.request.FollowerFetches;
 import io.gregor.replication.internal.request.OffsetLookup;
 import io.gregor.replication.internal.request.PartitionQueries;
 import io.gregor.replication.internal.request.RecordAppender;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -91,6 +93,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final LeadershipChanges changes;
     private final RecordAppender appender;
     private final FetchReader reader;
+    private final FollowerFetches followerFetches;
     private final OffsetLookup offsetLookup;
     private final RecordDeleter deleter;
     private final PartitionQueries queries;
@@ -147,6 +150,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
                 metrics,
                 new ServiceQuota(quotas, ReplicationQuotas::leader),
                 selectors);
+        followerFetches = new FollowerFetches(broker, partitions, reader);
         offsetLookup = new OffsetLookup(broker, partitions);
         deleter = new RecordDeleter(broker, partitions);
         queries = new PartitionQueries(broker, partitions);
@@ -197,6 +201,10 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     /** Applies a topics delta to this broker's partitions. */
     public void apply(TopicsDelta delta) {
         changes.apply(delta);
+        if (delta.localChanges(broker.id()).electedLeaders().values().stream()
+                .anyMatch(led -> led.partition().replicas.length > 1)) {
+            reader.elected();
+        }
     }
 
     /** Called after the log configuration of these topics has changed. */
@@ -209,14 +217,17 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
      * checkpoints.
      */
     public void start() {
-        lagWatch = broker.logs().scheduler().schedule("isr-expiration", this::maybeShrinkIsr, 0, broker.maxLagMs() / 2);
+        lagWatch = broker.logs()
+                .scheduler()
+                .schedule("isr-expiration", this::checkFollowers, broker.maxLagMs() / 2, broker.maxLagMs() / 2);
         checkpointing = broker.logs()
                 .scheduler()
                 .schedule("highwatermark-checkpoint", highWatermarks::write, 0, checkpointIntervalMs);
     }
 
-    private void maybeShrinkIsr() {
+    void checkFollowers() {
         partitions.all().forEach(isrUpdater::maybeShrinkIsr);
+        followerFetches.dropUnused();
     }
 
     @Override
@@ -272,6 +283,12 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     public @Nullable Runnable fetch(
             FetchParams params, List<PartitionFetch> requested, Consumer<List<FetchPartitionData>> done) {
         return reader.fetch(params, requested, done);
+    }
+
+    @Override
+    public @Nullable Runnable fetchInSession(
+            FetchParams params, SessionFetch fetch, BiConsumer<List<PartitionFetch>, List<FetchPartitionData>> done) {
+        return followerFetches.fetch(params, fetch, done);
     }
 
     @Override

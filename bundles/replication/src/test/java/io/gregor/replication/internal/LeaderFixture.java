@@ -12,9 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.apache.kafka.common.message.AlterPartitionRequestData.BrokerState;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.server.replica.ReplicaState;
@@ -52,6 +56,7 @@ abstract class LeaderFixture {
                 topic(FIRST),
                 partition(FIRST, all, all),
                 partition(SECOND, all, all));
+        broker.clock.skip(2_000); // past the brief waits that follow an election
     }
 
     @AfterEach
@@ -97,6 +102,18 @@ abstract class LeaderFixture {
         CompletableFuture<FetchPartitionData> done = new CompletableFuture<>();
         broker.replicas.fetch(params, List.of(requested), read -> done.complete(read.get(0)));
         return done;
+    }
+
+    /** The ISRs in the AlterPartition requests that have no response yet. */
+    List<Set<Integer>> proposals() {
+        return broker.toController.stream()
+                .map(sent -> sent.request().data())
+                .filter(AlterPartitionRequestData.class::isInstance)
+                .flatMap(data -> ((AlterPartitionRequestData) data).topics().get(0).partitions().stream())
+                .map(proposed -> proposed.newIsrWithEpochs().stream()
+                        .map(BrokerState::brokerId)
+                        .collect(Collectors.toSet()))
+                .toList();
     }
 
     static FetchParams follower(int id, long waitMs) {

@@ -94,6 +94,10 @@ public final class PartitionAppends {
                 leaderLog.logEndOffsetMetadata(),
                 partition.broker().time(),
                 partition.broker().maxLagMs());
+        if (replicated.messageOffset <= leaderLog.highWatermark()
+                && replicated.messageOffset < leaderLog.logEndOffset()) {
+            return false; // saves waiting for the log's lock, which appends hold
+        }
         try {
             return leaderLog.maybeIncrementHighWatermark(replicated).isPresent();
         } catch (IOException e) {

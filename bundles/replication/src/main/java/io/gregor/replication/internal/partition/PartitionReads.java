@@ -50,17 +50,22 @@ public final class PartitionReads {
         try {
             int leaderEpoch = request.currentLeaderEpoch.orElse(UNCHECKED_EPOCH);
             UnifiedLog log = partition.logFor(leaderEpoch, params.fetchOnlyLeader());
-            if (params.isFromFollower()) {
-                requireFollower(partition, params.replicaId, request);
-            }
+            RemoteReplica follower =
+                    params.isFromFollower() ? requireFollower(partition, params.replicaId, request) : null;
             long highWatermark = log.highWatermark();
             long start = log.logStartOffset();
             long end = log.logEndOffset();
             long lastStable = log.lastStableOffset();
-            Optional<FetchResponseData.EpochEndOffset> diverging = divergence(log, request, start, end);
-            FetchDataInfo data = diverging.isPresent()
-                    ? FetchDataInfo.empty(request.fetchOffset)
-                    : log.read(request.fetchOffset, maxBytes, params.isolation, minOneMessage);
+            Optional<FetchResponseData.EpochEndOffset> diverging =
+                    isInCurrentEpoch(partition, request, end) ? Optional.empty() : divergence(log, request, start, end);
+            FetchDataInfo data;
+            if (diverging.isPresent()) {
+                data = FetchDataInfo.empty(request.fetchOffset);
+            } else if (follower != null) {
+                data = follower.tail().read(log, request.fetchOffset, maxBytes, minOneMessage);
+            } else {
+                data = log.read(request.fetchOffset, maxBytes, params.isolation, minOneMessage);
+            }
             return new LogReadInfo(data, diverging, highWatermark, start, end, lastStable);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -87,8 +92,9 @@ public final class PartitionReads {
     }
 
     /** Returns the leader's state of a follower. Throws a retriable error for a follower that it does not know yet. */
-    private static Replica requireFollower(Partition partition, int brokerId, FetchRequest.PartitionData request) {
-        Replica replica = partition.replicas().remote(brokerId);
+    private static RemoteReplica requireFollower(
+            Partition partition, int brokerId, FetchRequest.PartitionData request) {
+        RemoteReplica replica = partition.replicas().remote(brokerId);
         if (replica == null) {
             Errors error = request.currentLeaderEpoch.isPresent()
                     ? Errors.UNKNOWN_LEADER_EPOCH
@@ -97,6 +103,14 @@ public final class PartitionReads {
                     + " is known here: " + partition.replicas());
         }
         return replica;
+    }
+
+    /** Whether the last fetched record is of this leader's epoch, so that the logs cannot diverge. */
+    private static boolean isInCurrentEpoch(Partition partition, FetchRequest.PartitionData request, long end) {
+        Leadership leadership = partition.leadership();
+        return leadership.isLocal()
+                && request.lastFetchedEpoch.orElse(UNCHECKED_EPOCH) == leadership.leaderEpoch()
+                && request.fetchOffset <= end;
     }
 
     /** The diverging epoch, if the fetcher's last fetched epoch ends earlier in this log (KIP-595). */
@@ -124,9 +138,11 @@ public final class PartitionReads {
                 : Optional.empty();
     }
 
-    /** Whether a delayed fetch would now get a diverging epoch. */
+    /** Whether a delayed fetch would now get a diverging epoch. Within its epoch, a leader's log only grows. */
     public static boolean isDiverging(Partition partition, FetchRequest.PartitionData request) {
-        if (request.lastFetchedEpoch.isEmpty()) {
+        if (request.lastFetchedEpoch.isEmpty()
+                || (request.currentLeaderEpoch.isPresent()
+                        && partition.leadership().isLocal())) {
             return false;
         }
         EpochEndOffset end = endOfEpoch(

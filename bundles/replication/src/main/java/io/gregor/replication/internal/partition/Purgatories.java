@@ -3,6 +3,8 @@ package io.gregor.replication.internal.partition;
 import io.gregor.internal.replication.TicklessTimer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
@@ -13,12 +15,16 @@ import org.apache.kafka.server.purgatory.DelayedOperation;
 import org.apache.kafka.server.purgatory.DelayedOperationPurgatory;
 import org.apache.kafka.server.purgatory.DelayedProduce;
 import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The purgatories of the operations that wait for a partition. Callers must not hold a partition lock, because a
  * completing operation reads and responds on the calling thread. Shared: any thread.
  */
 public final class Purgatories implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Purgatories.class);
+
     private final List<TicklessTimer> timers = new ArrayList<>();
     private final DelayedOperationPurgatory<DelayedProduce> produces;
     private final DelayedOperationPurgatory<DelayedOperation> fetches;
@@ -26,6 +32,7 @@ public final class Purgatories implements AutoCloseable {
     private final List<DelayedOperationPurgatory<?>> leaderPurgatories = new CopyOnWriteArrayList<>();
     private final List<DelayedOperationPurgatory<?>> unused = new ArrayList<>();
     private final List<Consumer<TopicPartitionOperationKey>> listeners = new CopyOnWriteArrayList<>();
+    private final Map<TopicPartitionOperationKey, List<Runnable>> logWatchers = new ConcurrentHashMap<>();
 
     /** A purge interval is the number of completed operations that a purgatory keeps before it purges them. */
     public Purgatories(int brokerId, AbstractKafkaConfig config) {
@@ -81,7 +88,46 @@ public final class Purgatories implements AutoCloseable {
 
     private void notifyListeners(TopicPartitionOperationKey key) {
         for (Consumer<TopicPartitionOperationKey> listener : listeners) {
-            listener.accept(key);
+            respond(listener, key);
+        }
+    }
+
+    /**
+     * Passes a result to the callback of a delayed operation. The calling thread has other operations to complete, and
+     * work of its own, so a callback that throws is only logged.
+     */
+    public static <T> void respond(Consumer<T> callback, T result) {
+        try {
+            callback.accept(result);
+        } catch (RuntimeException e) {
+            LOGGER.error("delayed operation could not be completed", e);
+        }
+    }
+
+    /**
+     * Adds a watcher that runs after each append to a leader's log, deletion of its records, or loss of the leadership.
+     * Unlike a delayed operation it stays until {@link #unwatchLog}.
+     */
+    public void watchLog(TopicPartitionOperationKey key, Runnable watcher) {
+        logWatchers.compute(key, (same, present) -> {
+            List<Runnable> watchers = present == null ? new CopyOnWriteArrayList<>() : present;
+            watchers.add(watcher);
+            return watchers;
+        });
+    }
+
+    public void unwatchLog(TopicPartitionOperationKey key, Runnable watcher) {
+        logWatchers.computeIfPresent(key, (same, watchers) -> {
+            watchers.remove(watcher);
+            return watchers.isEmpty() ? null : watchers;
+        });
+    }
+
+    /** Runs the watchers of a log. */
+    public void logChanged(TopicPartitionOperationKey key) {
+        List<Runnable> watchers = logWatchers.get(key);
+        if (watchers != null) {
+            watchers.forEach(Runnable::run);
         }
     }
 
@@ -108,6 +154,7 @@ public final class Purgatories implements AutoCloseable {
         produces.checkAndComplete(key);
         fetches.checkAndComplete(key);
         deletions.checkAndComplete(key);
+        logChanged(key);
         leaderPurgatories.forEach(purgatory -> purgatory.checkAndComplete(key));
         notifyListeners(key);
     }

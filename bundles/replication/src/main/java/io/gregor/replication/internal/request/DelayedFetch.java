@@ -3,12 +3,13 @@ package io.gregor.replication.internal.request;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.PartitionReads;
+import io.gregor.replication.internal.partition.Purgatories;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.server.purgatory.DelayedOperation;
 import org.apache.kafka.server.storage.log.FetchParams;
-import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogOffsetSnapshot;
 
@@ -22,38 +23,38 @@ final class DelayedFetch extends DelayedOperation {
 
     private final FetchReader reader;
     private final FetchParams params;
-    private final List<PartitionFetch> requested;
-    private final List<LogOffsetMetadata> positions;
-    private final Consumer<List<FetchPartitionData>> done;
+    private final Supplier<List<Position>> positions;
+    private final Consumer<DelayedFetch> completion;
+
+    /** A partition of the fetch, and the log position of its first read. */
+    record Position(PartitionFetch fetch, LogOffsetMetadata start) {}
 
     /**
-     * @param requested the partitions to read
-     * @param positions the log position of each partition's first read, in the same order
+     * @param positions supplies the partitions that may have records; called by one thread at a time
+     * @param completion reads again and responds
      */
     DelayedFetch(
             FetchReader reader,
             FetchParams params,
-            List<PartitionFetch> requested,
-            List<LogOffsetMetadata> positions,
-            Consumer<List<FetchPartitionData>> done) {
-        super(params.maxWaitMs);
+            long waitMs,
+            Supplier<List<Position>> positions,
+            Consumer<DelayedFetch> completion) {
+        super(waitMs);
         this.reader = reader;
         this.params = params;
-        this.requested = requested;
         this.positions = positions;
-        this.done = done;
+        this.completion = completion;
     }
 
     @Override
     public boolean tryComplete() {
         long bytes = 0;
-        for (int i = 0; i < requested.size(); i++) {
-            LogOffsetMetadata position = positions.get(i);
-            if (position.equals(LogOffsetMetadata.UNKNOWN_OFFSET_METADATA)) {
+        for (Position position : positions.get()) {
+            if (position.start().equals(LogOffsetMetadata.UNKNOWN_OFFSET_METADATA)) {
                 continue;
             }
             try {
-                long more = bytesBeyond(position, requested.get(i));
+                long more = bytesBeyond(position.start(), position.fetch());
                 if (more < 0) {
                     return forceComplete();
                 }
@@ -86,7 +87,7 @@ final class DelayedFetch extends DelayedOperation {
         if (position.messageOffset == end.messageOffset || reader.throttles(partition, params)) {
             return 0;
         }
-        if (position.onOlderSegment(end)) {
+        if (position.onOlderSegment(end) || (params.isFromFollower() && params.minBytes == 1 && request.maxBytes > 0)) {
             return -1;
         }
         return position.onSameSegment(end) ? Math.min(end.positionDiff(position), request.maxBytes) : 0;
@@ -99,11 +100,11 @@ final class DelayedFetch extends DelayedOperation {
 
     @Override
     public void onComplete() {
-        done.accept(reader.readAgain(params, requested));
+        Purgatories.respond(completion, this);
     }
 
     @Override
     public String toString() {
-        return "DelayedFetch(params=" + params + ", partitions=" + requested.size() + ")";
+        return "DelayedFetch(params=" + params + ")";
     }
 }

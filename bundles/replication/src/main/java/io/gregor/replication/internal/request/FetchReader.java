@@ -28,12 +28,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.server.purgatory.DelayedOperationKey;
 import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
 import org.apache.kafka.server.quota.ReplicaQuota;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.FetchDataInfo;
-import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogReadInfo;
 import org.apache.kafka.storage.internals.log.LogReadResult;
 import org.apache.kafka.storage.internals.log.RemoteStorageFetchInfo;
@@ -51,6 +51,7 @@ public final class FetchReader {
     private final Partitions partitions;
     private final IsrUpdater isrUpdater;
     private final LeaderThrottle throttle;
+    private final FollowerWaits followerWaits;
     private final PreferredReplica preferred;
     private final @Nullable RemoteReads remote;
     private final BrokerTopicStats topicStats;
@@ -67,6 +68,7 @@ public final class FetchReader {
         this.throttle = new LeaderThrottle(leaderQuota, broker.time());
         this.preferred = new PreferredReplica(broker, selectors);
         this.broker = broker;
+        this.followerWaits = new FollowerWaits(broker.time());
         this.isrUpdater = isrUpdater;
         this.partitions = partitions;
         this.remote = broker.remote() == null ? null : new RemoteReads(broker.remote(), broker, partitions);
@@ -79,52 +81,84 @@ public final class FetchReader {
     public @Nullable Runnable fetch(
             FetchParams params, List<PartitionFetch> requested, Consumer<List<FetchPartitionData>> done) {
         List<LogReadResult> results = read(params, requested, params.isFromFollower());
-        boolean settled = params.maxWaitMs <= 0 || requested.isEmpty();
         boolean isRemote = false;
-        long bytes = 0;
         for (int i = 0; i < results.size(); i++) {
-            LogReadResult result = results.get(i);
-            isRemote |= result.info().delayedRemoteStorageFetch.isPresent();
-            markRequest(requested.get(i).partition().topic());
-            settled |= result.error() != Errors.NONE
-                    || result.divergingEpoch().isPresent()
-                    || result.preferredReadReplica().isPresent();
-            bytes += result.info().records.sizeInBytes();
+            isRemote |= results.get(i).info().delayedRemoteStorageFetch.isPresent();
+            markRequests(requested.get(i).partition().topic(), 1);
         }
         if (isRemote && remote != null) {
             return remote.read(params, requested, results, done);
         }
-        if (settled || bytes >= params.minBytes) {
+        if (requested.isEmpty() || isSettled(params, results)) {
             done.accept(responses(params, requested, results));
             return null;
         }
-        DelayedFetch delayed = await(params, requested, results, done);
-        return delayed.isCompleted() ? null : delayed::forceComplete;
+        return await(params, requested, results, done);
     }
 
-    private void markRequest(String topic) {
-        topicStats.topicStats(topic).totalFetchRequestRate().mark();
-        topicStats.allTopicsStats().totalFetchRequestRate().mark();
+    /** Whether a fetch responds with the results of its first read. */
+    static boolean isSettled(FetchParams params, List<LogReadResult> results) {
+        long bytes = 0;
+        for (LogReadResult result : results) {
+            if (result.error() != Errors.NONE
+                    || result.divergingEpoch().isPresent()
+                    || result.preferredReadReplica().isPresent()) {
+                return true;
+            }
+            bytes += result.info().records.sizeInBytes();
+        }
+        return params.maxWaitMs <= 0 || bytes >= params.minBytes;
     }
 
-    private DelayedFetch await(
+    void markRequests(String topic, long count) {
+        topicStats.topicStats(topic).totalFetchRequestRate().mark(count);
+        topicStats.allTopicsStats().totalFetchRequestRate().mark(count);
+    }
+
+    /** Called after this broker has begun a leader epoch of a partition with followers. */
+    public void elected() {
+        followerWaits.elected();
+    }
+
+    private @Nullable Runnable await(
             FetchParams params,
             List<PartitionFetch> requested,
             List<LogReadResult> results,
             Consumer<List<FetchPartitionData>> done) {
-        List<LogOffsetMetadata> positions = new ArrayList<>(results.size());
+        List<DelayedFetch.Position> positions = new ArrayList<>(results.size());
         List<TopicPartitionOperationKey> keys = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
-            positions.add(results.get(i).info().fetchOffsetMetadata);
+            positions.add(
+                    new DelayedFetch.Position(requested.get(i), results.get(i).info().fetchOffsetMetadata));
             Partition partition = partitions.find(requested.get(i).partition().topicPartition());
             keys.add(
                     partition != null
                             ? partition.key()
                             : new TopicPartitionOperationKey(requested.get(i).partition()));
         }
-        DelayedFetch delayed = new DelayedFetch(this, params, requested, positions, done);
+        return delay(params, keys, () -> positions, () -> done.accept(readAgain(params, requested)));
+    }
+
+    /** Puts a fetch into the purgatory. Returns an action that completes it early, or null if it has completed. */
+    @Nullable
+    Runnable delay(
+            FetchParams params,
+            List<? extends DelayedOperationKey> keys,
+            Supplier<List<DelayedFetch.Position>> positions,
+            Runnable respond) {
+        boolean isFollower = params.isFromFollower();
+        long waitMs = isFollower ? followerWaits.waitMs(params.maxWaitMs) : params.maxWaitMs;
+        DelayedFetch delayed = new DelayedFetch(this, params, waitMs, positions, completed -> {
+            if (isFollower) {
+                followerWaits.remove(completed);
+            }
+            respond.run();
+        });
         broker.purgatories().fetches().tryCompleteElseWatch(delayed, keys);
-        return delayed;
+        if (isFollower) {
+            followerWaits.add(delayed);
+        }
+        return delayed.isCompleted() ? null : delayed::forceComplete;
     }
 
     /** Looks up the partition of a fetch, or throws the error for the client. */
@@ -143,7 +177,8 @@ public final class FetchReader {
         (params.isFromFollower() ? expiredFollowers : expiredConsumers).mark();
     }
 
-    private List<FetchPartitionData> responses(
+    /** Converts the results that are sent, and records their bytes for the leader throttle. */
+    List<FetchPartitionData> responses(
             FetchParams params, List<PartitionFetch> requested, List<LogReadResult> results) {
         List<FetchPartitionData> responses = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
@@ -169,7 +204,7 @@ public final class FetchReader {
      *
      * @param updatesFollowerState whether to record the follower's fetch offset; false when a delayed fetch reads again
      */
-    private List<LogReadResult> read(FetchParams params, List<PartitionFetch> requested, boolean updatesFollowerState) {
+    List<LogReadResult> read(FetchParams params, List<PartitionFetch> requested, boolean updatesFollowerState) {
         List<LogReadResult> results = new ArrayList<>(requested.size());
         int limitBytes = params.maxBytes;
         boolean minOneMessage = true;
@@ -197,6 +232,9 @@ public final class FetchReader {
             int limitBytes,
             boolean minOneMessage,
             boolean updatesFollowerState) {
+        if (fetch.partition().topic() == null) {
+            return new LogReadResult(Errors.UNKNOWN_TOPIC_ID);
+        }
         FetchRequest.PartitionData request = fetch.request();
         int maxBytes = Math.min(request.maxBytes, limitBytes);
         try {

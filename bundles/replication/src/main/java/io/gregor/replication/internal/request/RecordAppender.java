@@ -253,7 +253,7 @@ public final class RecordAppender {
                 .tryCompleteElseWatch(
                         new DelayedProduce(timeoutMs, states, this::validate, settled -> {
                             ProduceResponses.copyErrorsToRepeated(records, responses, settled);
-                            done.acknowledged(responses);
+                            Purgatories.respond(done::acknowledged, responses);
                         }),
                         keys);
     }
@@ -267,6 +267,7 @@ public final class RecordAppender {
         if (partition == null) {
             return;
         }
+        purgatories.logChanged(partition.key());
         if (change == LeaderHwChange.INCREASED) {
             purgatories.highWatermarkMoved(partition.key());
         } else {

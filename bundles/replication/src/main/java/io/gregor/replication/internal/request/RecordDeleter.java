@@ -63,9 +63,16 @@ public final class RecordDeleter {
             states.forEach((partition, status) -> response.put(partition, status.responseStatus()));
             done.accept(response);
         } else {
+            keys.forEach(purgatories::logChanged);
             purgatories
                     .deletions()
-                    .tryCompleteElseWatch(new DelayedDeleteRecords(timeoutMs, states, this::updateStatus, done), keys);
+                    .tryCompleteElseWatch(
+                            new DelayedDeleteRecords(
+                                    timeoutMs,
+                                    states,
+                                    this::updateStatus,
+                                    results -> Purgatories.respond(done, results)),
+                            keys);
         }
     }
 

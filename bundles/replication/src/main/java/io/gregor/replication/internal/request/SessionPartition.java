@@ -1,0 +1,118 @@
+package io.gregor.replication.internal.request;
+
+import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.replication.internal.partition.Leadership;
+import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.Partitions;
+import io.gregor.replication.internal.partition.RemoteReplica;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.server.storage.log.FetchPartitionData;
+import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
+import org.apache.kafka.storage.internals.log.LogReadResult;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One partition of a {@link FollowerSession}. It is <em>idle</em> while reading it would tell neither broker anything:
+ * the follower is in the ISR, is recorded at the log end offset, and was sent the present offsets. Owned by the thread
+ * that has the session; any thread calls {@link #run}.
+ */
+final class SessionPartition implements Runnable {
+    private static final long NOT_SENT = -1;
+
+    private final Consumer<SessionPartition> onChange;
+    private final AtomicBoolean isQueued = new AtomicBoolean();
+    private PartitionFetch fetch;
+    private LogOffsetMetadata position = LogOffsetMetadata.UNKNOWN_OFFSET_METADATA;
+    private @Nullable Partition partition;
+    private @Nullable Leadership leadership;
+    private @Nullable UnifiedLog log;
+    private @Nullable RemoteReplica isrMember;
+    private long sentHighWatermark = NOT_SENT;
+    private long sentLogStartOffset = NOT_SENT;
+
+    SessionPartition(PartitionFetch fetch, Consumer<SessionPartition> onChange) {
+        this.fetch = fetch;
+        this.onChange = onChange;
+    }
+
+    /** The log has changed. */
+    @Override
+    public void run() {
+        onChange.accept(this);
+    }
+
+    /** Returns false if the partition is in the session's queue of changes already. */
+    boolean markQueued() {
+        return !isQueued.getAndSet(true);
+    }
+
+    void markDequeued() {
+        isQueued.set(false);
+    }
+
+    PartitionFetch fetch() {
+        return fetch;
+    }
+
+    DelayedFetch.Position position() {
+        return new DelayedFetch.Position(fetch, position);
+    }
+
+    void update(FetchRequest.PartitionData request) {
+        fetch = new PartitionFetch(fetch.partition(), request);
+    }
+
+    /** Notes the state in which the read checks the request. Each change of the ISR changes the partition epoch. */
+    void beforeRead(Partitions partitions, int followerId) {
+        Partition found = partitions.online(fetch.partition().topicPartition());
+        partition = found;
+        if (found != null) {
+            leadership = found.leadership();
+            log = found.log();
+            isrMember = found.replicas().isr().contains(followerId)
+                    ? found.replicas().remote(followerId)
+                    : null;
+        }
+    }
+
+    void afterRead(LogReadResult result) {
+        position = result.info().fetchOffsetMetadata;
+    }
+
+    void sent(FetchPartitionData response) {
+        boolean isAccepted = response.error == Errors.NONE && response.divergingEpoch.isEmpty();
+        sentHighWatermark = isAccepted ? response.highWatermark : NOT_SENT;
+        sentLogStartOffset = response.logStartOffset;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each change makes a new Leadership
+    boolean isIdle() {
+        FetchRequest.PartitionData request = fetch.request();
+        return sentHighWatermark == request.fetchOffset
+                && partition != null
+                && log != null
+                && isrMember != null
+                && partition.leadership() == leadership
+                && partition.log() == log
+                && log.logEndOffset() == request.fetchOffset
+                && log.logStartOffset() == sentLogStartOffset
+                && isrMember.isAt(request.logStartOffset, request.fetchOffset);
+    }
+
+    /** Records the follower as caught up if the partition is idle, and returns whether it is. */
+    boolean markIfIdle(long nowMs) {
+        if (isrMember == null || !isIdle()) {
+            return false;
+        }
+        isrMember.markIdleFetch(nowMs);
+        return true;
+    }
+
+    boolean isLed() {
+        return partition != null && partition.leadership().isLocal();
+    }
+}
