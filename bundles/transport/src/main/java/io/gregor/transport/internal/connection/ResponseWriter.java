@@ -3,6 +3,7 @@ package io.gregor.transport.internal.connection;
 import io.gregor.internal.request.OutgoingResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.network.TransferableChannel;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +55,26 @@ final class ResponseWriter {
         output.begin(channel, isCut);
         long written;
         do {
-            written = source.writeTo(output);
+            written = writePart(source, output);
         } while (written > 0 && !source.completed());
         unsent = output.end();
         isCut = output.isCut();
         return total + output.sentBytes();
+    }
+
+    /**
+     * A broker that has become a follower may truncate a segment of which a response has a slice. That is no fault, but
+     * the response cannot be finished. The connection closes, and the client fetches again.
+     */
+    private static long writePart(Send source, OutputBuffer output) throws IOException {
+        try {
+            return source.writeTo(output);
+        } catch (KafkaException e) {
+            if (String.valueOf(e.getMessage()).contains("truncated during write")) {
+                throw new IOException(e.getMessage(), e);
+            }
+            throw e;
+        }
     }
 
     /** Whether the last byte is with the operating system. */

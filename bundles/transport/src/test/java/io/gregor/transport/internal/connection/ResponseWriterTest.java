@@ -4,14 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.request.OutgoingResponse;
+import io.gregor.internal.request.OutgoingResponse.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.network.ByteBufferSend;
 import org.apache.kafka.common.network.Send;
+import org.apache.kafka.common.record.internal.FileRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ResponseWriterTest {
     private final ResponseWriter writer = new ResponseWriter();
@@ -20,10 +27,14 @@ class ResponseWriterTest {
     private final List<String> events = new ArrayList<>();
 
     private final class Response implements OutgoingResponse {
-        private final ByteBuffer bytes;
+        private final Send send;
 
         Response(byte[] bytes) {
-            this.bytes = ByteBuffer.wrap(bytes);
+            this(new ByteBufferSend(ByteBuffer.wrap(bytes)));
+        }
+
+        Response(Send send) {
+            this.send = send;
         }
 
         @Override
@@ -33,7 +44,7 @@ class ResponseWriterTest {
 
         @Override
         public Send send() {
-            return new ByteBufferSend(bytes);
+            return send;
         }
 
         @Override
@@ -47,6 +58,18 @@ class ResponseWriterTest {
         @Override
         public void dropped() {
             events.add("dropped");
+        }
+    }
+
+    @Test
+    void truncatedSegmentBreaksTheConnection(@TempDir Path directory) throws IOException {
+        try (FileRecords segment = FileRecords.open(directory.resolve("0.log").toFile())) {
+            int size = segment.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[10])));
+            writer.begin(new Response(segment.slice(0, size).toSend()));
+
+            segment.truncateTo(0);
+
+            assertThatThrownBy(() -> writer.write(channel, output)).isInstanceOf(IOException.class);
         }
     }
 
