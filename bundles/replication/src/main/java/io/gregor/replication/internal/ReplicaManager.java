@@ -186,6 +186,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     /** Called after a broker's registration has changed. */
     void brokersChanged() {
         changes.brokersChanged();
+        partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
     }
 
     /** Applies new settings to the replica fetchers. */
@@ -210,6 +211,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     /** Called after the log configuration of these topics has changed. */
     public void settingsChanged(Set<String> topics) {
         changes.settingsChanged(topics);
+        partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
     }
 
     /**
@@ -227,6 +229,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     void checkFollowers() {
         partitions.all().forEach(isrUpdater::maybeShrinkIsr);
+        partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
         followerFetches.dropUnused();
     }
 

@@ -96,6 +96,7 @@ class FollowersTest {
         }
     }
 
+    // KAFKA-13091
     @Test
     void laggingFollowerStaysInTheIsrUntilTheControllerConfirms() throws Exception {
         try (TestBroker broker = leader(Map.of("replica.lag.time.max.ms", "50"), 1, 2)) {
@@ -173,8 +174,9 @@ class FollowersTest {
         }
     }
 
+    // KAFKA-19996
     @ParameterizedTest
-    @CsvSource({"1, 0, true", "2, 0, false", "2, 1, false", "2, 2, true", "3, 0, false"})
+    @CsvSource({"1, 0, false", "1, 2, true", "2, 0, false", "2, 1, false", "2, 2, true", "3, 0, false"})
     void underMinIsrOnlyACaughtUpFollowerJoins(int minIsr, long offset, boolean joins) throws Exception {
         try (TestBroker broker = leader(Map.of(), 1)) {
             broker.configure(SHARED, Map.of("min.insync.replicas", "2"));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionRequestData.BrokerState;
 import org.apache.kafka.common.utils.Time;
@@ -43,6 +44,8 @@ public final class InSyncReplicas {
     private final MetadataCache metadata;
     private final ConcurrentHashMap<Integer, RemoteReplica> remote = new ConcurrentHashMap<>(2);
 
+    private final AtomicInteger resignations = new AtomicInteger();
+
     private volatile PartitionState state = EMPTY_ISR;
     private volatile AssignmentState assignment = new SimpleAssignmentState(List.of());
 
@@ -66,15 +69,22 @@ public final class InSyncReplicas {
 
     /** Applies the assignment from the metadata, as a follower. A follower does not track the ISR. */
     public void follow(PartitionRegistration registration) {
+        resignations.incrementAndGet();
         remote.clear();
         assign(registration, Set.of(), registration.leaderRecoveryState);
     }
 
     /** Clears all state when the local replica is deleted or goes offline. */
     public void clear() {
+        resignations.incrementAndGet();
         remote.clear();
         assignment = new SimpleAssignmentState(List.of());
         state = EMPTY_ISR;
+    }
+
+    /** A number that changes when this broker stops leading, before its log can be truncated. */
+    public int resignations() {
+        return resignations.get();
     }
 
     private void assign(PartitionRegistration registration, Set<Integer> isr, LeaderRecoveryState recovery) {
@@ -86,7 +96,18 @@ public final class InSyncReplicas {
                         Replicas.toList(registration.removingReplicas),
                         replicas)
                 : new SimpleAssignmentState(replicas);
-        state = new CommittedPartitionState(isr, recovery);
+        if (registration.leader != localId || !isBaseOfProposal(registration)) {
+            state = new CommittedPartitionState(isr, recovery);
+        }
+    }
+
+    /**
+     * Whether the metadata only repeats the state from which the proposal in flight starts. The controller may still
+     * accept that proposal, so the high watermark must continue to wait for a joining follower.
+     */
+    private boolean isBaseOfProposal(PartitionRegistration registration) {
+        return state instanceof PendingPartitionChange pending
+                && pending.sentLeaderAndIsr().partitionEpoch() == registration.partitionEpoch;
     }
 
     /** Resets the followers' state for a new leader epoch. */

@@ -3,8 +3,10 @@ package io.gregor.replication.internal.partition;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.replication.internal.partition.PartitionReads.FollowerRead;
+import java.io.UncheckedIOException;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * without followers never starts them. Shared: any thread.
  *
  * <pre>
- *   committed ──▶ pending expand ──▶ committed       a metadata change replaces any pending proposal
+ *   committed ──▶ pending expand ──▶ committed       a later partition epoch replaces any pending proposal
  *       └───────▶ pending shrink ──▶ committed
  * </pre>
  */
@@ -75,6 +77,24 @@ public final class IsrUpdater implements AutoCloseable {
         boolean advanced = replica.stateSnapshot().logEndOffset() != endBefore && advanceHighWatermark(partition);
         if (advanced || replica.stateSnapshot().logStartOffset() > startBefore) {
             broker.purgatories().highWatermarkMoved(partition.key());
+        }
+    }
+
+    /**
+     * Advances a high watermark that neither an append nor a fetch would: {@code min.insync.replicas} was lowered, or a
+     * follower outside the ISR is no longer waited for.
+     */
+    public void maybeAdvanceHighWatermark(Partition partition) {
+        UnifiedLog log = partition.leaderLog();
+        try {
+            if (log != null && log.highWatermark() < log.logEndOffset() && advanceHighWatermark(partition)) {
+                broker.purgatories().highWatermarkMoved(partition.key());
+            }
+        } catch (KafkaStorageException | UncheckedIOException e) {
+            LOGGER.warn(
+                    "high watermark could not be advanced: partition={} reason={}",
+                    partition.topicPartition(),
+                    e.toString());
         }
     }
 

@@ -44,6 +44,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.storage.log.metrics.BrokerTopicMetrics;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,27 +81,21 @@ public final class RecordAppender {
         }
         List<LogAppendResult> results = new ArrayList<>(records.size());
         List<PartitionResponse> responses = new ArrayList<>(records.size());
+        Acknowledgements acks = new Acknowledgements(partitions);
         boolean isAcknowledged = true;
         for (PartitionRecords one : records) {
             LogAppendResult result = appendOne(
-                    one.partition(),
-                    one.records(),
-                    requiredAcks,
-                    internalTopicsAllowed,
-                    origin,
-                    local,
-                    one.guard(),
-                    one.transactionVersion());
+                    one, requiredAcks, internalTopicsAllowed, origin, local, requiredAcks == ACKS_ALL ? acks : null);
             done.checked(result.logAppendSummary().recordValidationStats());
             results.add(result);
             responses.add(ProduceResponses.of(result));
-            isAcknowledged &= requiredAcks != ACKS_ALL || isAcknowledged(one.partition(), result);
+            isAcknowledged &= requiredAcks != ACKS_ALL || isAcknowledged(acks, one.partition(), result);
         }
         try {
             if (isAcknowledged) {
                 done.acknowledged(responses);
             } else {
-                await(timeoutMs, records, results, responses, done);
+                await(acks, timeoutMs, records, results, responses, done);
             }
         } finally {
             for (int i = 0; i < results.size(); i++) {
@@ -122,27 +117,29 @@ public final class RecordAppender {
         records.forEach((partition, batch) -> results.put(
                 partition,
                 appendOne(
-                        partition,
-                        batch,
+                        new PartitionRecords(
+                                partition,
+                                batch,
+                                guards.getOrDefault(partition.topicPartition(), VerificationGuard.SENTINEL),
+                                transactionVersion),
                         requiredAcks,
                         internalTopicsAllowed,
                         origin,
                         local,
-                        guards.getOrDefault(partition.topicPartition(), VerificationGuard.SENTINEL),
-                        transactionVersion)));
+                        null)));
         results.forEach(this::wakeUp);
         return results;
     }
 
     private LogAppendResult appendOne(
-            TopicIdPartition target,
-            MemoryRecords records,
+            PartitionRecords one,
             short requiredAcks,
             boolean internalTopicsAllowed,
             AppendOrigin origin,
             RequestLocal local,
-            VerificationGuard guard,
-            short transactionVersion) {
+            @Nullable Acknowledgements acks) {
+        TopicIdPartition target = one.partition();
+        MemoryRecords records = one.records();
         BrokerTopicMetrics topic = topicStats.topicStats(target.topic());
         BrokerTopicMetrics all = topicStats.allTopicsStats();
         topic.totalProduceRequestRate().mark();
@@ -152,8 +149,11 @@ public final class RecordAppender {
                 throw new InvalidTopicException("Cannot append to internal topic " + target.topic());
             }
             Partition partition = partitions.require(target);
-            LogAppendSummary appended =
-                    PartitionAppends.append(partition, records, origin, requiredAcks, local, guard, transactionVersion);
+            if (acks != null) {
+                acks.beforeAppend(partition);
+            }
+            LogAppendSummary appended = PartitionAppends.append(
+                    partition, records, origin, requiredAcks, local, one.guard(), one.transactionVersion());
             markAppended(topic, records, appended);
             markAppended(all, records, appended);
             return new LogAppendResult(appended, Optional.empty(), false);
@@ -215,8 +215,9 @@ public final class RecordAppender {
         return log == null ? ProduceResponse.INVALID_OFFSET : log.logStartOffset();
     }
 
-    private boolean isAcknowledged(TopicIdPartition target, LogAppendResult result) {
-        return result.exception().isPresent() || isSettled(validate(target.topicPartition(), requiredOffset(result)));
+    private static boolean isAcknowledged(Acknowledgements acks, TopicIdPartition target, LogAppendResult result) {
+        return result.exception().isPresent()
+                || isSettled(acks.validate(target.topicPartition(), requiredOffset(result)));
     }
 
     private static boolean isSettled(PartitionStatusValidator.Result state) {
@@ -227,15 +228,8 @@ public final class RecordAppender {
         return result.logAppendSummary().lastOffset() + 1;
     }
 
-    /** Whether the whole ISR has the partition's records before an offset. */
-    private PartitionStatusValidator.Result validate(TopicPartition topicPartition, long requiredOffset) {
-        Partition partition = partitions.online(topicPartition);
-        return partition == null
-                ? new PartitionStatusValidator.Result(false, partitions.error(topicPartition))
-                : PartitionAppends.acknowledged(partition, requiredOffset);
-    }
-
     private void await(
+            Acknowledgements acks,
             long timeoutMs,
             List<PartitionRecords> records,
             List<LogAppendResult> results,
@@ -251,7 +245,7 @@ public final class RecordAppender {
         purgatories
                 .produces()
                 .tryCompleteElseWatch(
-                        new DelayedProduce(timeoutMs, states, this::validate, settled -> {
+                        new DelayedProduce(timeoutMs, states, acks, settled -> {
                             ProduceResponses.copyErrorsToRepeated(records, responses, settled);
                             Purgatories.respond(done::acknowledged, responses);
                         }),
