@@ -36,7 +36,7 @@ public final class ReplicaFetcher implements AutoCloseable {
     private final LeaderEndPoint leader;
     private final Logger logger;
     private final FetcherStats stats;
-    private final FollowerSession session;
+    private final FetcherSession session;
     private final Backoff backoff;
     private final Map<TopicPartition, PartitionFetchState> states = new HashMap<>();
 
@@ -57,7 +57,7 @@ public final class ReplicaFetcher implements AutoCloseable {
                 .logger(ReplicaFetcher.class);
         this.stats = new FetcherStats(
                 id.threadName(), id.leader().host(), id.leader().port());
-        this.session = new FollowerSession(config.maxBytes());
+        this.session = new FetcherSession(config.maxBytes());
         this.backoff = new Backoff(config.backoffMs());
         this.startOffsetsCheckedMs = context.nowMs();
     }

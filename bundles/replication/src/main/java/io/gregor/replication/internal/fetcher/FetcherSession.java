@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * costs nothing for idle partitions. Kafka's {@code FetchSessionHandler} compares all of them for each request. Owned
  * by one fetcher thread.
  */
-final class FollowerSession {
+final class FetcherSession {
     private final int partitionMaxBytes;
 
     /** The partition that moved last comes last, so that full responses starve none when there is no session. */
@@ -38,7 +38,7 @@ final class FollowerSession {
 
     private record Member(PartitionFetchState state, Position position) {}
 
-    FollowerSession(int partitionMaxBytes) {
+    FetcherSession(int partitionMaxBytes) {
         this.partitionMaxBytes = partitionMaxBytes;
     }
 
