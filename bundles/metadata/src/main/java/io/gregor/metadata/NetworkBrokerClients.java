@@ -32,6 +32,8 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.slf4j.Logger;
+import org.slf4j.helpers.NOPLogger;
 
 /** Opens Kafka network clients with the settings of the inter-broker listener. Shared: any thread. */
 @Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
@@ -66,9 +68,19 @@ public final class NetworkBrokerClients implements BrokerClients {
 
     @Override
     public NetworkClient open(String name) {
+        return open(name, false);
+    }
+
+    @Override
+    public NetworkClient openQuiet(String name) {
+        return open(name, true);
+    }
+
+    private NetworkClient open(String name, boolean isQuiet) {
         return open(new ClientSettings(
                 name,
                 Integer.toString(node.nodeId()),
+                isQuiet,
                 name + "-channel",
                 Map.of(),
                 RECONNECT_BACKOFF_MS,
@@ -88,6 +100,7 @@ public final class NetworkBrokerClients implements BrokerClients {
         return open(new ClientSettings(
                 "ReplicaFetcher leaderId=" + leaderId + " fetcherId=" + fetcherId,
                 "broker-" + node.nodeId() + "-fetcher-" + fetcherId,
+                false,
                 "replica-fetcher",
                 tags,
                 0,
@@ -98,11 +111,13 @@ public final class NetworkBrokerClients implements BrokerClients {
 
     private NetworkClient client(ClientSettings settings) {
         AbstractKafkaConfig config = node.values();
-        LogContext log = new LogContext("[" + settings.name() + " broker=" + node.nodeId() + "] ");
+        LogContext log = settings.isQuiet()
+                ? new SilentLogContext()
+                : new LogContext("[" + settings.name() + " broker=" + node.nodeId() + "] ");
         return new NetworkClient(
                 new ReconfigurableSelector(
                         config,
-                        metrics,
+                        settings.isQuiet() ? new Metrics() : metrics,
                         Time.SYSTEM,
                         settings.metricGroup(),
                         settings.metricTags(),
@@ -139,10 +154,19 @@ public final class NetworkBrokerClients implements BrokerClients {
                 log);
     }
 
+    /** Discards all log lines. Immutable. */
+    private static final class SilentLogContext extends LogContext {
+        @Override
+        public Logger logger(Class<?> type) {
+            return NOPLogger.NOP_LOGGER;
+        }
+    }
+
     /** The settings in which a replica fetcher's client differs from the others. */
     private record ClientSettings(
             String name,
             String clientId,
+            boolean isQuiet,
             String metricGroup,
             Map<String, String> metricTags,
             long reconnectBackoffMs,

@@ -62,6 +62,18 @@ class NetworkBrokerClientsTest {
         assertThat(metrics.metrics()).hasSize(metricsBefore);
     }
 
+    @Test
+    void closingAQuietClientKeepsTheMetricsOfOthers() {
+        NetworkBrokerClients clients = clients("PLAINTEXT");
+        NetworkClient staying = clients.open("staying");
+        int metricsBefore = metrics.metrics().size();
+
+        clients.openQuiet("leaving").close();
+
+        assertThat(metrics.metrics()).hasSize(metricsBefore);
+        staying.close();
+    }
+
     private NetworkBrokerClients clients(String protocol) {
         Map<String, Object> settings = FakeNodeConfig.of(Map.of("security.inter.broker.protocol", protocol))
                 .values()

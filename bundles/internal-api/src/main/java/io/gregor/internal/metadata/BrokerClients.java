@@ -16,6 +16,12 @@ public interface BrokerClients {
     NetworkClient open(String name);
 
     /**
+     * Returns a client as {@link #open} does, for one command that reports failures itself. It logs nothing and
+     * publishes no metrics. The clients of {@link #open} share their sensors: closing one removes the metrics of all.
+     */
+    NetworkClient openQuiet(String name);
+
+    /**
      * Returns a client as {@link #open} does, with the settings and metric names of Kafka's replica fetchers. It has no
      * reconnect backoff and sends no ApiVersions request: the caller takes the versions from {@code metadata.version}.
      *
