@@ -15,12 +15,14 @@ import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.replication.internal.ReplicaManager;
 import io.gregor.replication.internal.ReplicasSubscriber;
 import io.gregor.replication.internal.fetcher.RemoteLeaderEndPoint;
+import io.gregor.replication.internal.status.ClusterReplicas;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +38,14 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
  * The component that runs the {@link ReplicaManager}. Subscribes to metadata on activation, and registers
- * {@link Replicas} and {@link LogDirMoves} once the first image is applied. Owned by DS.
+ * {@link Replicas}, {@link LogDirMoves} and {@link ReplicationView} once the first image is applied. Owned by DS.
  */
 @Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class BrokerReplicas {
     private final ReplicaManager replicas;
     private final DeferredRegistration<Replicas> registration;
     private final DeferredRegistration<LogDirMoves> movesRegistration;
+    private final DeferredRegistration<ReplicationView> viewRegistration;
     private final ServiceRegistrations services;
     private final MetadataSubscription subscription;
 
@@ -84,13 +87,17 @@ public final class BrokerReplicas {
                 selectors::current,
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
-        this.subscription = new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas));
+        ClusterReplicas view = new ClusterReplicas(node, clients, replicas.partitions(), replicas.fetchers());
+        this.viewRegistration = new DeferredRegistration<>(context, Role.BROKER, ReplicationView.class, view);
+        this.subscription =
+                new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas, view));
         this.movesRegistration = new DeferredRegistration<>(context, Role.BROKER, LogDirMoves.class, replicas.moves());
         this.services = new ServiceRegistrations(context, Role.BROKER);
         services.add(NodeReconfigurable.class, new FollowerSettings(replicas));
         subscription.start(() -> {
             registration.publish();
             movesRegistration.publish();
+            viewRegistration.publish();
         });
     }
 
@@ -98,6 +105,7 @@ public final class BrokerReplicas {
     @Deactivate
     public void close() {
         services.close();
+        viewRegistration.close();
         movesRegistration.close();
         registration.close();
         subscription.close();

@@ -1,6 +1,6 @@
 /**
- * The services of the replication bundle: append, fetch, offset lookup and log directory moves. Also two classes that
- * several bundles share: {@code CoordinatorWriter} and {@code TicklessTimer}.
+ * The services of the replication bundle: append, fetch, offset lookup, log directory moves and the state of replicas.
+ * Also two classes that several bundles share: {@code CoordinatorWriter} and {@code TicklessTimer}.
  */
 @Export
 @NullMarked

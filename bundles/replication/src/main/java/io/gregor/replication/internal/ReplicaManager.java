@@ -175,11 +175,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         return configured == null ? node.logDirs().size() : configured;
     }
 
-    Partitions partitions() {
+    public Partitions partitions() {
         return partitions;
     }
 
-    ReplicaFetcherManager fetchers() {
+    public ReplicaFetcherManager fetchers() {
         return fetchers;
     }
 

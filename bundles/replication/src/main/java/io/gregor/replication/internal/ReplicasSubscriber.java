@@ -1,6 +1,7 @@
 package io.gregor.replication.internal;
 
 import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.replication.internal.status.ClusterReplicas;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataDelta;
@@ -9,10 +10,12 @@ import org.apache.kafka.image.MetadataImage;
 /** Applies changes of the topics to this broker's partitions. Owned by the metadata loader's thread. */
 public final class ReplicasSubscriber implements MetadataSubscriber {
     private final ReplicaManager replicas;
+    private final ClusterReplicas view;
 
-    /** Creates a subscriber that updates this replica manager. */
-    public ReplicasSubscriber(ReplicaManager replicas) {
+    /** Creates a subscriber that updates this replica manager and this view. */
+    public ReplicasSubscriber(ReplicaManager replicas, ClusterReplicas view) {
         this.replicas = replicas;
+        this.view = view;
     }
 
     @Override
@@ -23,6 +26,7 @@ public final class ReplicasSubscriber implements MetadataSubscriber {
 
     @Override
     public void follow(MetadataDelta delta, MetadataImage image) {
+        view.apply(delta, image);
         if (delta.topicsDelta() != null) {
             replicas.apply(delta.topicsDelta());
         }

@@ -1,0 +1,205 @@
+package io.gregor.replication.internal.status;
+
+import io.gregor.internal.replication.LagCause;
+import io.gregor.internal.replication.LagCause.Kind;
+import io.gregor.replication.internal.fetcher.FetchStatus;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.PartitionRegistration;
+
+/**
+ * Finds why one replica is out of sync. The first source with a cause decides: the metadata, this broker's fetcher if
+ * it is the follower, its follower state if it is the leader. Otherwise the cause is inferred, and marked as such.
+ * Owned by the thread that asks.
+ *
+ * @param brokerId the replica's broker
+ * @param logs what that broker has reported
+ * @param localId this broker
+ */
+record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, int localId) {
+    /** A fetch or a throttled read this recent still describes the follower. */
+    private static final long RECENT_MS = 5_000;
+
+    private static final String RAISE_THROTTLE =
+            "wait, or raise the throttle: kafka-reassign-partitions.sh --execute --additional --throttle BYTES";
+    private static final String CHECK_NETWORK =
+            "check that both brokers run, and the address, firewall and credentials of the inter-broker listener";
+    private static final String CHECK_LOAD =
+            "wait; if the lag does not fall, check the load of its disks and network, and num.replica.fetchers";
+
+    /** Returns the cause for a replica that has been out of sync for {@code outMs}. */
+    LagCause find(LocalReplicas local, long nowMs, long outMs) {
+        Optional<FetchStatus> fetcher = brokerId == localId ? local.fetcher(partition.name()) : Optional.empty();
+        Optional<LocalReplicas.Follower> follower = local.follower(partition.name(), brokerId);
+        return fromMetadata()
+                .or(() -> fetcher.map(this::fromFetcher))
+                .or(() -> follower.flatMap(known -> fromLeader(known, nowMs, outMs)))
+                .orElseGet(this::infer);
+    }
+
+    private Optional<LagCause> fromMetadata() {
+        BrokerRegistration broker = partition.broker(brokerId).orElse(null);
+        if (broker == null) {
+            return Optional.of(observed(
+                    Kind.UNREGISTERED,
+                    "the cluster has no broker with this id",
+                    "start a broker with node.id=" + brokerId + ", or reassign its replicas to other brokers"));
+        }
+        if (broker.fenced()) {
+            return Optional.of(observed(
+                    Kind.FENCED,
+                    broker.inControlledShutdown()
+                            ? "it was shut down"
+                            : "it is down, is still starting, or cannot reach the controller",
+                    "start it; if it runs, read its logs/server.log; if it is lost, reassign its replicas"));
+        }
+        if (broker.inControlledShutdown()) {
+            return Optional.of(
+                    observed(Kind.STOPPING, "it is in controlled shutdown", "start it again when it has stopped"));
+        }
+        if (!broker.hasOnlineDir(partition.registration().directory(brokerId))) {
+            return Optional.of(disk(true));
+        }
+        if (!partition.registration().hasLeader()) {
+            return Optional.of(noLeader());
+        }
+        boolean mayBeOnFailedDisk = !logs.failedDirectories().isEmpty()
+                && logs.stored(partition.name()).isEmpty();
+        return mayBeOnFailedDisk ? Optional.of(disk(false)) : Optional.empty();
+    }
+
+    private LagCause disk(boolean isObserved) {
+        String paths = logs.failedDirectories().isEmpty() ? "" : ": " + String.join(", ", logs.failedDirectories());
+        return new LagCause(
+                Kind.DISK,
+                isObserved,
+                (isObserved
+                                ? "the replica's log directory is offline"
+                                : "it has no such log, and an offline log directory")
+                        + paths,
+                "its logs/server.log has the I/O error; repair or replace the disk, then restart the broker",
+                OptionalInt.empty());
+    }
+
+    private LagCause noLeader() {
+        PartitionRegistration registration = partition.registration();
+        String candidates = Stream.of(registration.isr, registration.elr, registration.lastKnownElr)
+                .filter(ids -> ids.length > 0)
+                .findFirst()
+                .map(ids -> Arrays.stream(ids)
+                        .sorted()
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(" or ", "broker ", "")))
+                .orElse("the last leader");
+        return observed(
+                Kind.NO_LEADER,
+                "it may lack committed records, so the controller waits for " + candidates,
+                "bring that broker back; or accept the loss: kafka-leader-election.sh --election-type UNCLEAN");
+    }
+
+    private LagCause fromFetcher(FetchStatus status) {
+        String leader = "leader " + partition.leader();
+        return switch (status.condition()) {
+            case UNREACHABLE ->
+                observed(Kind.NETWORK, "it cannot reach " + leader + ": " + status.reason(), CHECK_NETWORK);
+            case RETRYING ->
+                observed(
+                        Kind.ERROR,
+                        "it retries a failed fetch from " + leader + ": " + status.reason(),
+                        "if this lasts, read logs/server.log of both brokers");
+            case FAILED ->
+                observed(
+                        Kind.ERROR,
+                        "it has stopped fetching: " + status.reason(),
+                        "read its logs/server.log; it fetches again after a leader election or a restart");
+            case THROTTLED ->
+                observed(
+                        Kind.THROTTLED,
+                        "it has used up its follower.replication.throttled.rate"
+                                + value(partition.followerThrottle(brokerId)),
+                        RAISE_THROTTLE);
+            case FETCHING -> configuredThrottle().orElseGet(CauseRules::behind);
+        };
+    }
+
+    private Optional<LagCause> fromLeader(LocalReplicas.Follower follower, long nowMs, long outMs) {
+        if (isRecent(follower.lastThrottledMs(), nowMs)) {
+            return Optional.of(observed(
+                    Kind.THROTTLED,
+                    "leader " + localId + " has used up its leader.replication.throttled.rate"
+                            + value(partition.leaderThrottle()),
+                    RAISE_THROTTLE));
+        }
+        if (isRecent(follower.lastFetchMs(), nowMs)) {
+            return Optional.of(configuredThrottle().orElseGet(CauseRules::behind));
+        }
+        // A new follower has not fetched yet, and one that throttles itself leaves the partition out of its fetches.
+        if (outMs < RECENT_MS
+                || logs.isUnreachable()
+                || partition.followerThrottle(brokerId).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(new LagCause(
+                Kind.STALLED,
+                true,
+                "it runs, but leader " + localId + " has no recent valid fetch from it",
+                "check that it can reach the leader's inter-broker listener, and read its logs/server.log",
+                other(brokerId)));
+    }
+
+    private static boolean isRecent(long timeMs, long nowMs) {
+        return timeMs > 0 && nowMs - timeMs < RECENT_MS;
+    }
+
+    private LagCause infer() {
+        if (logs.isUnreachable()) {
+            return new LagCause(
+                    Kind.NETWORK,
+                    false,
+                    "it is not fenced, but does not respond to broker " + localId,
+                    CHECK_NETWORK,
+                    other(brokerId));
+        }
+        return configuredThrottle()
+                .orElseGet(() -> new LagCause(
+                        Kind.BEHIND,
+                        false,
+                        "it runs and has no throttle; broker " + localId + " does not see whether it fetches",
+                        CHECK_LOAD,
+                        other(brokerId)));
+    }
+
+    private Optional<LagCause> configuredThrottle() {
+        return partition.lowestThrottle(brokerId).map(rate -> {
+            boolean followerKnows =
+                    brokerId != localId && partition.followerThrottle(brokerId).equals(Optional.of(rate));
+            int witness = followerKnows || partition.leaderThrottle().isEmpty() ? brokerId : partition.leader();
+            return new LagCause(
+                    Kind.THROTTLED,
+                    false,
+                    "a throttle of " + rate + " bytes per second is set",
+                    RAISE_THROTTLE,
+                    other(witness));
+        });
+    }
+
+    private static LagCause behind() {
+        return observed(Kind.BEHIND, "it fetches without a throttle, and has not joined the ISR yet", CHECK_LOAD);
+    }
+
+    private static LagCause observed(Kind kind, String evidence, String remedy) {
+        return new LagCause(kind, true, evidence, remedy, OptionalInt.empty());
+    }
+
+    private OptionalInt other(int id) {
+        return id == localId ? OptionalInt.empty() : OptionalInt.of(id);
+    }
+
+    private static String value(Optional<Long> rate) {
+        return rate.map(known -> "=" + known).orElse("");
+    }
+}
