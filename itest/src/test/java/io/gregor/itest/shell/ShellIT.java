@@ -148,6 +148,9 @@ class ShellIT {
                 "processors:set",
                 "queue:show",
                 "quota:list",
+                "reassignment:list",
+                "replica:list",
+                "replica:show",
                 "shell:complete",
                 "transaction:list",
                 "tune:show")) {

@@ -20,10 +20,17 @@ public final class Table {
 
     private final String[] columns;
     private final List<Object[]> rows = new ArrayList<>();
+    private List<String> alignedRight = List.of();
 
     /** A table with these column names and no rows. */
     public Table(String... columns) {
         this.columns = columns;
+    }
+
+    /** Aligns these columns right although they contain text, such as a unit. Returns this table. */
+    public Table alignRight(String... names) {
+        alignedRight = List.of(names);
+        return this;
     }
 
     /** Adds a row with a cell for each column. */
@@ -42,9 +49,14 @@ public final class Table {
      */
     public Table matching(List<String> filters) {
         Table fitting = new Table(columns);
-        List<Predicate<Object[]>> all = filters.stream().map(this::predicate).toList();
-        rows.stream().filter(row -> all.stream().allMatch(one -> one.test(row))).forEach(fitting.rows::add);
+        fitting.alignedRight = alignedRight;
+        rows.stream().filter(filter(filters)).forEach(fitting.rows::add);
         return fitting;
+    }
+
+    /** The test that {@link #matching} applies to the cells of each row. */
+    public Predicate<Object[]> filter(List<String> filters) {
+        return filters.stream().map(this::predicate).reduce(row -> true, Predicate::and);
     }
 
     private Predicate<Object[]> predicate(String filter) {
@@ -71,10 +83,14 @@ public final class Table {
     public String draw() {
         StringBuilder out = new StringBuilder();
         int[] widths = widths();
-        line(out, columns, widths);
+        boolean[] isRight = new boolean[columns.length];
+        for (int i = 0; i < columns.length; i++) {
+            isRight[i] = alignedRight.contains(columns[i]) || isNumeric(i);
+        }
+        line(out, columns, widths, isRight);
         for (Object[] row : rows) {
             out.append('\n');
-            line(out, row, widths);
+            line(out, row, widths, isRight);
         }
         if (rows.isEmpty()) {
             out.append("\n(none)");
@@ -93,13 +109,13 @@ public final class Table {
         return widths;
     }
 
-    private void line(StringBuilder out, Object[] cells, int[] widths) {
+    private void line(StringBuilder out, Object[] cells, int[] widths, boolean[] isRight) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.length; i++) {
             String text = cells[i].toString();
             String padding = " ".repeat(widths[i] - text.length());
             line.append(i == 0 ? "" : GAP);
-            line.append(isNumeric(i) ? padding + text : text + padding);
+            line.append(isRight[i] ? padding + text : text + padding);
         }
         out.append(line.toString().stripTrailing());
     }

@@ -1,0 +1,71 @@
+package io.gregor.shell.internal.replica;
+
+import io.gregor.internal.replication.LagCause;
+import io.gregor.internal.replication.ReplicaStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The text below a table: one paragraph for each broker and cause, however many replicas it affects. Immutable. */
+final class Advice {
+    private static final int WIDTH = 120;
+
+    private Advice() {}
+
+    /** Begins with an empty line, unless there is nothing to say. */
+    static String text(List<ReplicaStatus> replicas, Map<Integer, String> unanswered) {
+        Map<Problem, List<LagCause>> problems = new LinkedHashMap<>();
+        replicas.stream()
+                .sorted(Comparator.comparingInt(ReplicaStatus::brokerId))
+                .forEach(replica -> replica.outOfSync()
+                        .map(ReplicaStatus.OutOfSync::cause)
+                        .ifPresent(cause -> problems.computeIfAbsent(
+                                        new Problem(replica.brokerId(), cause.evidence()), first -> new ArrayList<>())
+                                .add(cause)));
+        StringBuilder out = new StringBuilder();
+        problems.forEach((problem, causes) -> paragraph(out, problem.brokerId(), causes));
+        if (!unanswered.isEmpty()) {
+            out.append('\n');
+            new TreeMap<>(unanswered)
+                    .forEach((id, reason) -> line(out, "", "values from broker " + id + " are missing: " + reason));
+        }
+        return out.toString();
+    }
+
+    private static void paragraph(StringBuilder out, int brokerId, List<LagCause> causes) {
+        LagCause cause = causes.get(0);
+        out.append("\n\nbroker " + brokerId + ", " + Cells.count(causes.size(), "replica") + ": " + Cells.cause(cause));
+        line(out, "  why   ", cause.evidence());
+        line(out, "  do    ", cause.remedy());
+        List<Integer> others = causes.stream()
+                .flatMapToInt(one -> one.knowsMore().stream())
+                .distinct()
+                .sorted()
+                .boxed()
+                .toList();
+        if (!others.isEmpty()) {
+            line(
+                    out,
+                    "  more  ",
+                    "run this command on " + (others.size() == 1 ? "broker " : "brokers ") + Cells.ids(others));
+        }
+    }
+
+    /** Appends the text on a new line, and wraps it below its first word. */
+    private static void line(StringBuilder out, String label, String text) {
+        int room = WIDTH - label.length();
+        String rest = text;
+        out.append('\n').append(label);
+        while (rest.length() > room && rest.lastIndexOf(' ', room) > 0) {
+            int end = rest.lastIndexOf(' ', room);
+            out.append(rest, 0, end).append('\n').append(" ".repeat(label.length()));
+            rest = rest.substring(end + 1);
+        }
+        out.append(rest);
+    }
+
+    private record Problem(int brokerId, String evidence) {}
+}
