@@ -1,7 +1,9 @@
 package io.gregor.itest;
 
+import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.replication.ReplicaBeanCases;
 import io.gregor.itest.replication.ReplicaShellCases;
+import io.gregor.itest.transactions.TransactionFailoverCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 
@@ -12,6 +14,12 @@ class ClusterIT {
 
     @Nested
     class ReplicaShell extends ReplicaShellCases {}
+
+    @Nested
+    class GroupFailover extends GroupFailoverCases {}
+
+    @Nested
+    class TransactionFailover extends TransactionFailoverCases {}
 
     @AfterAll
     static void stop() {
