@@ -56,8 +56,9 @@ public final class GregorProcess implements AutoCloseable {
     /** The number of this test JVM among those that run in parallel, from 1. */
     private static final int FORK = Integer.parseInt(System.getProperty("gregor.it.fork", "1"));
 
-    private static final int PORTS_OF_A_FORK = 2_000;
-    private static final int FIRST_PORT = 15_000 + (FORK - 1) * PORTS_OF_A_FORK;
+    private static final int PORTS_OF_A_FORK = Integer.getInteger("gregor.it.ports", 2_000);
+    private static final int FIRST_PORT =
+            Integer.getInteger("gregor.it.first.port", 15_000) + (FORK - 1) * PORTS_OF_A_FORK;
     private static final int LAST_PORT = FIRST_PORT + PORTS_OF_A_FORK;
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT));

@@ -1,0 +1,151 @@
+package io.gregor.itest.longrun;
+
+import io.gregor.itest.longrun.History.State;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Owned by its client thread; any thread may read the counters. Writes with acks=all and tells the history. */
+final class CheckedProducer {
+    private static final int NO_TIMEOUT_MS = 900_000;
+
+    private final String name;
+    private final CheckedLoad load;
+    private final Random random;
+    private final Map<String, Object> settings;
+    private final AtomicLong commits = new AtomicLong();
+    private final AtomicInteger inFlight = new AtomicInteger();
+    private int writes;
+
+    CheckedProducer(String name, CheckedLoad load, long seed) {
+        this.name = name;
+        this.load = load;
+        random = new Random(seed);
+        settings = load.settings(name);
+        settings.putAll(Map.of(
+                "acks",
+                "all",
+                "enable.idempotence",
+                true,
+                "linger.ms",
+                0,
+                "delivery.timeout.ms",
+                NO_TIMEOUT_MS,
+                "max.block.ms",
+                NO_TIMEOUT_MS));
+    }
+
+    long commits() {
+        return commits.get();
+    }
+
+    /** Records that are sent and have no outcome yet. */
+    int inFlight() {
+        return inFlight.get();
+    }
+
+    /** Writes single records until the load stops. Every error fails the run. */
+    void writeRecords() {
+        try (var producer = open()) {
+            while (load.pace().awaitTurn(200)) {
+                Write write = begin(1, State.UNKNOWN);
+                load.watch(send(producer, new RecordId(write, 0)).thenRun(() -> committed(write)));
+            }
+        }
+    }
+
+    /** Writes transactions until the load stops, and aborts one in three. */
+    void writeTransactions() {
+        writeTransactions(NO_TIMEOUT_MS);
+    }
+
+    /**
+     * Gives up a transaction after an error or {@code maxBlockMs}, and continues with a new producer of the same
+     * transactional id, as an application that crashes does.
+     */
+    void writeTransactions(int maxBlockMs) {
+        settings.putAll(
+                Map.of("transactional.id", name, "transaction.timeout.ms", NO_TIMEOUT_MS, "max.block.ms", maxBlockMs));
+        while (!load.isClosed()) {
+            var producer = open();
+            try {
+                initTransactions(producer);
+                while (load.pace().awaitTurn(700)) {
+                    writeTransaction(producer);
+                }
+                return;
+            } catch (KafkaException error) {
+                load.gaveUp(name, error);
+            } finally {
+                producer.close(Duration.ZERO);
+            }
+        }
+    }
+
+    private static void initTransactions(KafkaProducer<String, String> producer) {
+        Patience.until("initTransactions returns")
+                .ignoreException(TimeoutException.class)
+                .untilAsserted(producer::initTransactions);
+    }
+
+    private void writeTransaction(KafkaProducer<String, String> producer) {
+        Write write = begin(2 + random.nextInt(4), State.OPEN);
+        producer.beginTransaction();
+        for (int index = 0; index < write.records(); index++) {
+            send(producer, new RecordId(write, index));
+        }
+        if (random.nextInt(3) == 0) {
+            // Otherwise the client drops the records that it has not sent yet.
+            producer.flush();
+            load.history().set(write, State.ABORTED);
+            producer.abortTransaction();
+        } else {
+            load.history().set(write, State.UNKNOWN);
+            producer.commitTransaction();
+            committed(write);
+        }
+    }
+
+    private Write begin(int records, State state) {
+        Write write = new Write(name, writes++, records);
+        load.history().set(write, state);
+        return write;
+    }
+
+    private void committed(Write write) {
+        load.history().set(write, State.COMMITTED);
+        commits.incrementAndGet();
+    }
+
+    private CompletableFuture<Void> send(KafkaProducer<String, String> producer, RecordId id) {
+        CompletableFuture<Void> outcome = new CompletableFuture<>();
+        int partition = random.nextInt(CheckedLoad.PARTITIONS.size());
+        producer.send(new ProducerRecord<>(CheckedLoad.TOPIC, partition, null, id.value()), (metadata, error) -> {
+            inFlight.decrementAndGet();
+            if (error != null) {
+                outcome.completeExceptionally(error);
+                return;
+            }
+            try {
+                load.history().acknowledged(id, partition, metadata.offset());
+                outcome.complete(null);
+            } catch (AssertionError violation) {
+                load.fail(violation);
+            }
+        });
+        inFlight.incrementAndGet();
+        return outcome;
+    }
+
+    private KafkaProducer<String, String> open() {
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+}
