@@ -130,7 +130,7 @@ public final class FetchHandler implements RequestHandler {
                 return;
             }
             FetchResponseBuilder.recordBytesOut(replicas.topicStats(), fetch.isFromFollower(), requested, read);
-            request.respond(builder.response(partitions));
+            request.respond(builder.response(partitions, fetch.isFromFollower()));
         } catch (RuntimeException e) {
             AsyncResponses.fail(request, e);
         }

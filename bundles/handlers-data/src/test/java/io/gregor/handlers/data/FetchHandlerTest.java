@@ -236,6 +236,24 @@ class FetchHandlerTest {
     }
 
     @Test
+    void followerLearnsTheLeaderWithoutItsEndpoint() {
+        outcome = Errors.FENCED_LEADER_EPOCH;
+        var requested = Map.of(partition("t"), new FetchRequest.PartitionData(TOPIC_ID, 0, -1, 1000, Optional.empty()));
+
+        FetchResponseData response = handle(FetchRequest.Builder.forReplica((short) 17, 5, -1, 500, 1, requested)
+                .build());
+
+        assertThat(response.responses()
+                        .get(0)
+                        .partitions()
+                        .get(0)
+                        .currentLeader()
+                        .leaderId())
+                .isEqualTo(7);
+        assertThat(response.nodeEndpoints()).isEmpty();
+    }
+
+    @Test
     void olderClientsDoNotLearnOfStorageErrors() {
         outcome = Errors.KAFKA_STORAGE_ERROR;
         records = MemoryRecords.EMPTY;

@@ -58,9 +58,9 @@ public final class FetchResponseBuilder {
         return session.getResponseSize(partitions, version);
     }
 
-    /** Builds the response with these partitions and updates the session. */
-    public FetchResponse response(LinkedHashMap<TopicIdPartition, PartitionData> partitions) {
-        return session.updateAndGenerateResponseData(partitions, leaders.nodes());
+    /** Builds the response with these partitions and updates the session. Only clients get the leaders' endpoints. */
+    public FetchResponse response(LinkedHashMap<TopicIdPartition, PartitionData> partitions, boolean isFollower) {
+        return session.updateAndGenerateResponseData(partitions, isFollower ? List.of() : leaders.nodes());
     }
 
     /** Builds the empty response for a throttled client, without updating the session. */
