@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.plugins.extensions.BobPrincipalBuilder;
+import io.gregor.itest.plugins.extensions.BrokerSevenSelector;
 import io.gregor.itest.plugins.extensions.RecordingReporter;
 import io.gregor.itest.plugins.extensions.SecretTopicsAuthorizer;
 import io.gregor.itest.plugins.extensions.SharedQuotaCallback;
@@ -15,9 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -25,6 +30,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,12 +58,14 @@ class ClassesAreFoundInPluginsIT {
                         "1.0.0",
                         SecretTopicsAuthorizer.class,
                         ShortNamesPolicy.class,
+                        BrokerSevenSelector.class,
                         RecordingReporter.class)
                 .writeTo(deploy.resolve("classes.jar"));
         try (GregorProcess node = GregorProcess.start(
                 home,
                 "authorizer.class.name=" + SecretTopicsAuthorizer.class.getName(),
                 "create.topic.policy.class.name=" + ShortNamesPolicy.class.getName(),
+                "replica.selector.class=" + BrokerSevenSelector.class.getName(),
                 "client.quota.callback.class=" + SharedQuotaCallback.class.getName(),
                 "metric.reporters=org.apache.kafka.common.metrics.JmxReporter," + RecordingReporter.class.getName())) {
             assertThat(ExtensionJars.described(node, "secret-1")).isEqualTo("TopicAuthorizationException");
@@ -65,6 +73,7 @@ class ClassesAreFoundInPluginsIT {
             assertThat(ExtensionJars.created(node, "a-much-too-long-name")).isEqualTo("PolicyViolationException");
             assertThat(ExtensionJars.events(home)).contains("reporter configured node=1");
             assertQuotaCallbackDecides(node);
+            assertThat(preferredReplica(node, "counted")).isEqualTo(7);
 
             Files.delete(jar);
             await().atMost(LIMIT).untilAsserted(() -> assertThat(ExtensionJars.described(node, "open-1"))
@@ -105,6 +114,20 @@ class ClassesAreFoundInPluginsIT {
             assertThat(throttled.call(produce("counted", 2_000), 2).throttleTimeMs())
                     .as("unthrottled by the callback's new limit")
                     .isZero();
+        }
+    }
+
+    private static int preferredReplica(GregorProcess node, String topic) throws Exception {
+        var requested = Map.of(
+                new TopicPartition(topic, 0),
+                new FetchRequest.PartitionData(Uuid.ZERO_UUID, 0, -1, 1, Optional.empty()));
+        try (RawClient client = RawClient.connect(node.port())) {
+            FetchResponseData response = (FetchResponseData) client.call(
+                            FetchRequest.Builder.forConsumer((short) 12, 0, 1, requested)
+                                    .build(),
+                            1)
+                    .data();
+            return response.responses().get(0).partitions().get(0).preferredReadReplica();
         }
     }
 

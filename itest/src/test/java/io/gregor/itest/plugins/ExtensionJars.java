@@ -25,6 +25,7 @@ final class ExtensionJars {
         "org.apache.kafka.common.errors",
         "org.apache.kafka.common.metrics",
         "org.apache.kafka.common.network",
+        "org.apache.kafka.common.replica",
         "org.apache.kafka.common.resource",
         "org.apache.kafka.common.security.auth",
         "org.apache.kafka.common.security.authenticator",

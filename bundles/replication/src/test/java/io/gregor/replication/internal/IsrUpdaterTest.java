@@ -85,6 +85,16 @@ class IsrUpdaterTest extends LeaderFixture {
         assertThat(proposals()).containsExactly(FULL);
     }
 
+    @Test
+    void followerJoinsAtTheHighWatermark() {
+        setIsr(1, 2);
+        append("a");
+
+        follow(3, highWatermark());
+
+        assertThat(proposals()).containsExactly(FULL);
+    }
+
     // KAFKA-13254
     @Test
     void confirmedShrinkCompletesProducersWithoutAPartitionLock() {
