@@ -132,6 +132,9 @@
     <appender-ref ref="AUDIT"/>
   </logger>
 
+  <!-- A replica fetcher reports an unreachable leader once. INFO shows each of its attempts to connect. -->
+  <logger name="gregor.replica.fetcher.connection" level="ERROR"/>
+
   <!-- Kafka's other loggers, so that their levels can be set before they have logged anything. -->
   <logger name="kafka" level="INFO"/>
   <logger name="org.apache.kafka" level="INFO"/>

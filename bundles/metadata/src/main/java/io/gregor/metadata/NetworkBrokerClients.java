@@ -78,7 +78,7 @@ public final class NetworkBrokerClients implements BrokerClients {
 
     private NetworkClient open(String name, boolean isQuiet) {
         return open(new ClientSettings(
-                name,
+                isQuiet ? new SilentLogContext() : new LogContext("[" + name + " broker=" + node.nodeId() + "] "),
                 Integer.toString(node.nodeId()),
                 isQuiet,
                 name + "-channel",
@@ -98,7 +98,7 @@ public final class NetworkBrokerClients implements BrokerClients {
         Map<String, String> tags = new TreeMap<>(
                 Map.of("broker-id", Integer.toString(leaderId), "fetcher-id", Integer.toString(fetcherId)));
         return open(new ClientSettings(
-                "ReplicaFetcher leaderId=" + leaderId + " fetcherId=" + fetcherId,
+                fetcherLog(leaderId, fetcherId),
                 "broker-" + node.nodeId() + "-fetcher-" + fetcherId,
                 false,
                 "replica-fetcher",
@@ -109,11 +109,20 @@ public final class NetworkBrokerClients implements BrokerClients {
                 false));
     }
 
+    /** A client warns at each attempt to connect, while the fetcher reports an outage once. So it has its own logger. */
+    private LogContext fetcherLog(int leaderId, int fetcherId) {
+        return new LogContext("[ReplicaFetcher replicaId=" + node.nodeId() + ", leaderId=" + leaderId + ", fetcherId="
+                + fetcherId + "] ") {
+            @Override
+            public Logger logger(Class<?> type) {
+                return logger("gregor.replica.fetcher.connection");
+            }
+        };
+    }
+
     private NetworkClient client(ClientSettings settings) {
         AbstractKafkaConfig config = node.values();
-        LogContext log = settings.isQuiet()
-                ? new SilentLogContext()
-                : new LogContext("[" + settings.name() + " broker=" + node.nodeId() + "] ");
+        LogContext log = settings.log();
         return new NetworkClient(
                 new ReconfigurableSelector(
                         config,
@@ -164,7 +173,7 @@ public final class NetworkBrokerClients implements BrokerClients {
 
     /** The settings in which a replica fetcher's client differs from the others. */
     private record ClientSettings(
-            String name,
+            LogContext log,
             String clientId,
             boolean isQuiet,
             String metricGroup,
