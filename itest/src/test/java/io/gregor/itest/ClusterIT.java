@@ -1,14 +1,34 @@
 package io.gregor.itest;
 
 import io.gregor.itest.groups.GroupFailoverCases;
+import io.gregor.itest.replication.FailoverCases;
+import io.gregor.itest.replication.FollowerCases;
+import io.gregor.itest.replication.MembershipCases;
+import io.gregor.itest.replication.ReassignmentCases;
 import io.gregor.itest.replication.ReplicaBeanCases;
 import io.gregor.itest.replication.ReplicaShellCases;
+import io.gregor.itest.replication.TieredReplicaCases;
 import io.gregor.itest.transactions.TransactionFailoverCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 
 /** Runs all tests of the {@link SharedCluster} as one class, so that only one of the test JVMs starts a cluster. */
 class ClusterIT {
+    @Nested
+    class Failover extends FailoverCases {}
+
+    @Nested
+    class Follower extends FollowerCases {}
+
+    @Nested
+    class Membership extends MembershipCases {}
+
+    @Nested
+    class Reassignment extends ReassignmentCases {}
+
+    @Nested
+    class TieredReplica extends TieredReplicaCases {}
+
     @Nested
     class ReplicaBean extends ReplicaBeanCases {}
 

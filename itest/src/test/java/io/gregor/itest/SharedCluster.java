@@ -47,6 +47,8 @@ public final class SharedCluster {
             "replica.selector.class=" + RackAwareReplicaSelector.class.getName(),
             // After a kill, a broker knows no high watermark of a new topic.
             "replica.high.watermark.checkpoint.interval.ms=3600000",
+            // The controller refuses tiered topics without it.
+            "remote.log.storage.system.enable=true",
             "auto.leader.rebalance.enable=false",
             "auto.create.topics.enable=false",
             "metadata.max.idle.interval.ms=0",
@@ -75,6 +77,7 @@ public final class SharedCluster {
                 directory = Files.createTempDirectory("gregor-cluster");
                 cluster = new Cluster(directory, SharedCluster::node);
                 cluster.start();
+                cluster.topics().awaitFullIsr(new TopicPartition("__remote_log_metadata", 0));
             } else {
                 reset();
             }

@@ -39,10 +39,12 @@ public final class Cluster implements AutoCloseable {
     public static final int CONTROLLER = 100;
     public static final List<Integer> BROKERS = List.of(1, 2, 3);
 
+    /** The exit status after a clean stop by SIGTERM. */
+    public static final int STOPPED = 143;
+
     private static final List<String> SETTINGS = List.of(
             "controller.listener.names=CONTROLLER",
             "listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,REPLICATION:PLAINTEXT",
-            "default.replication.factor=3",
             "group.initial.rebalance.delay.ms=0",
             "offsets.topic.num.partitions=3",
             "offsets.topic.replication.factor=3",
@@ -106,6 +108,7 @@ public final class Cluster implements AutoCloseable {
             return new NodeSpec(id, home, controllerPort, List.of(data), settings)
                     .with(List.of(
                             "process.roles=controller",
+                            "default.replication.factor=3",
                             "listeners=CONTROLLER://127.0.0.1:" + controllerPort,
                             "log.dirs=" + data));
         }

@@ -38,7 +38,7 @@ public final class TieredClients implements AutoCloseable {
 
     static final long FIRST_MS = System.currentTimeMillis() - 1_000_000;
 
-    public static final Map<String, String> TIERED = Map.of(
+    static final Map<String, String> TIERED = Map.of(
             "remote.storage.enable", "true",
             "segment.bytes", "1048576",
             "local.retention.bytes", "1",
