@@ -31,7 +31,8 @@ public class ReassignmentCases {
     private static final String LEADER_THROTTLED = "leader.replication.throttled.replicas=*";
     private static final String FOLLOWER_THROTTLED = "follower.replication.throttled.replicas=*";
     private static final String DIRECTORY_RATE = "replica.alter.log.dirs.io.max.bytes.per.second=";
-    private static final int RECORDS = 4_000;
+    private static final int RECORDS = 1_500;
+    private static final int MANY_RECORDS = 4_000;
 
     private final Cluster cluster = SharedCluster.borrow();
     private final ClusterTopics topics = cluster.topics();
@@ -42,7 +43,9 @@ public class ReassignmentCases {
     void theLeadersAndTheFollowersThrottleEachHoldTheirRate() {
         TopicPartition atLeader = filled("leader-throttle", List.of(1), LEADER_THROTTLED);
         TopicPartition atFollower = filled("follower-throttle", List.of(2), FOLLOWER_THROTTLED);
-        throttle(RECORDS * Values.BYTES / 8);
+        clients.write(atLeader, Values.range(RECORDS, MANY_RECORDS));
+        clients.write(atFollower, Values.range(RECORDS, MANY_RECORDS));
+        throttle(MANY_RECORDS * Values.BYTES / 8);
 
         List<CompletableFuture<Duration>> moves =
                 List.of(timedMove(atLeader, List.of(1, 2)), timedMove(atFollower, List.of(2, 3)));
@@ -71,10 +74,10 @@ public class ReassignmentCases {
         throttle(1);
 
         // Without retries, a write fails as soon as one replica leaves the ISR. Throttled, they would take 90 seconds.
-        clients.write(partition, Values.range(1, RECORDS), "retries=0", "delivery.timeout.ms=45000");
+        clients.write(partition, Values.range(1, MANY_RECORDS), "retries=0", "delivery.timeout.ms=45000");
 
         assertThat(Cluster.BROKERS)
-                .allSatisfy(broker -> assertThat(logs.end(broker, partition)).isEqualTo(RECORDS));
+                .allSatisfy(broker -> assertThat(logs.end(broker, partition)).isEqualTo(MANY_RECORDS));
     }
 
     // KAFKA-13972
