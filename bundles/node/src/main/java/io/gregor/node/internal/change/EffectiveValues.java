@@ -172,7 +172,13 @@ final class EffectiveValues {
             LOGGER.warn("the applied dynamic values are not valid together: {}", refused.getMessage());
         }
         unapplied.forEach((key, reason) -> {
-            if (!reason.equals(reasons.get(key))) {
+            if (reason.equals(reasons.get(key))) {
+                return;
+            }
+            if (reason.equals(NO_OWNER)) {
+                // usual during a start, when the metadata arrives before all parts are there
+                LOGGER.info("a stored value takes effect once a part of this node uses it: key={}", key);
+            } else {
                 LOGGER.warn("a stored value is not applied: key={} reason={}", key, reason);
             }
         });
