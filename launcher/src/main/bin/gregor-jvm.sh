@@ -69,6 +69,8 @@ node_options() {
   if [[ -z ${KAFKA_JVM_PERFORMANCE_OPTS:-} ]] && ! is_given '-XX:[+]Use(Serial|Parallel|Z|Shenandoah)GC'; then
     options+=(-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent)
   fi
+  # Before Java 25, a thread wakes every 50 ms to sample counters for jstat.
+  ((java_version >= 25)) || is_given '-XX:PerfDataSampling' || options+=(-XX:PerfDataSamplingInterval=1000)
   ((java_version < 24)) || options+=(--sun-misc-unsafe-memory-access=allow)
   ((java_version < 22)) || options+=(--enable-native-access=ALL-UNNAMED)
   use_class_archive

@@ -12,6 +12,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.replication.TicklessTimer;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.internal.transactions.TransactionMarkers;
 import io.gregor.transactions.internal.CoordinatorRuntimeFactory;
@@ -28,8 +29,6 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.metrics.KafkaMetricsGroup;
-import org.apache.kafka.server.util.timer.SystemTimer;
-import org.apache.kafka.server.util.timer.SystemTimerReaper;
 import org.apache.kafka.server.util.timer.Timer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -84,8 +83,7 @@ public final class TransactionCoordination {
             @Reference BrokerClients clients) {
         CoordinatorSettings settings = CoordinatorSettings.of(config);
         PartitionLeaders leaders = new PartitionLeaders(config.interBrokerListener());
-        Timer timer = EngineThread.call(() ->
-                new SystemTimerReaper("transaction-coordinator-reaper", new SystemTimer("transaction-coordinator")));
+        Timer timer = EngineThread.call(() -> TicklessTimer.withReaper("transaction-coordinator"));
         this.channel = EngineThread.call(() -> new RemoteMarkers(
                 settings.brokerId(), clients.open("txn-marker"), settings.requestTimeoutMs(), Time.SYSTEM));
         MarkerSender sender = new MarkerSender(settings.brokerId(), leaders, () -> localMarkers, channel);

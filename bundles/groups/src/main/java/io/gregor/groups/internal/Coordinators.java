@@ -3,6 +3,7 @@ package io.gregor.groups.internal;
 import io.gregor.internal.replication.CoordinatorLogLoader;
 import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.replication.TicklessTimer;
 import io.gregor.internal.transactions.TransactionVerification;
 import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -24,9 +25,6 @@ import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.apache.kafka.server.share.persister.Persister;
 import org.apache.kafka.server.util.PartitionMetadataClient;
-import org.apache.kafka.server.util.timer.SystemTimer;
-import org.apache.kafka.server.util.timer.SystemTimerReaper;
-import org.apache.kafka.server.util.timer.Timer;
 
 /**
  * Builds Kafka's coordinators and their threads on top of this broker's replicas. The caller starts them. Shutting a
@@ -55,7 +53,7 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
         GroupCoordinatorConfig config = new GroupCoordinatorConfig(live);
         return new GroupCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
-                .withTimer(timer("group-coordinator"))
+                .withTimer(TicklessTimer.withReaper("group-coordinator"))
                 .withLoader(CoordinatorLogLoader.of(
                         replicas, new GroupCoordinatorRecordSerde(), config.offsetsLoadBufferSize()))
                 .withWriter(new ReplicaWriter(replicas, parts.verification()))
@@ -73,17 +71,12 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
         ShareCoordinatorConfig config = new ShareCoordinatorConfig(live);
         return new ShareCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
-                .withTimer(timer("share-coordinator"))
+                .withTimer(TicklessTimer.withReaper("share-coordinator"))
                 .withLoader(CoordinatorLogLoader.of(
                         replicas, new ShareCoordinatorRecordSerde(), config.shareCoordinatorLoadBufferSize()))
                 .withWriter(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_LEADER))
                 .withCoordinatorRuntimeMetrics(new ShareCoordinatorRuntimeMetrics(metrics))
                 .withCoordinatorMetrics(new ShareCoordinatorMetrics(metrics))
                 .build();
-    }
-
-    /** Creates a timer with two threads: {@code executor-<name>} runs the tasks, and a reaper advances the clock. */
-    static Timer timer(String name) {
-        return new SystemTimerReaper(name + "-reaper", new SystemTimer(name));
     }
 }

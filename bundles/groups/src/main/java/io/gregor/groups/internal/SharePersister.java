@@ -1,6 +1,7 @@
 package io.gregor.groups.internal;
 
 import io.gregor.internal.metadata.BrokerClients;
+import io.gregor.internal.replication.TicklessTimer;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Time;
@@ -29,7 +30,7 @@ public record SharePersister(Persister kafka, Timer timer) implements AutoClosea
     public static SharePersister of(
             AbstractConfig config, BrokerClients clients, ShareCoordinatorMetadataCacheHelper coordinators) {
         String name = new ShareGroupConfig(config).shareGroupPersisterClassName();
-        Timer timer = Coordinators.timer("share-group");
+        Timer timer = TicklessTimer.withReaper("share-group");
         if (name.equals(DefaultStatePersister.class.getName())) {
             return new SharePersister(
                     DefaultStatePersister.instance(clients.open(CLIENT), coordinators, Time.SYSTEM, timer), timer);

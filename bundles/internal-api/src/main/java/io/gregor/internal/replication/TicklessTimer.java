@@ -2,6 +2,7 @@ package io.gregor.internal.replication;
 
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.server.util.timer.SystemTimer;
+import org.apache.kafka.server.util.timer.SystemTimerReaper;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 
@@ -27,6 +28,22 @@ public final class TicklessTimer implements Timer {
      */
     public TicklessTimer(String executorName) {
         timer = new SystemTimer(executorName);
+    }
+
+    /**
+     * Starts a timer with two threads, which end when it is closed: {@code <name>-reaper} advances the clock, and
+     * {@code executor-<name>} runs the tasks.
+     */
+    @SuppressWarnings("try") // Kafka's Timer declares that close throws Exception
+    public static Timer withReaper(String name) {
+        TicklessTimer deadlines = new TicklessTimer(name);
+        return new SystemTimerReaper(name + "-reaper", deadlines) {
+            @Override
+            public void close() throws Exception {
+                deadlines.wake();
+                super.close();
+            }
+        };
     }
 
     /** Wakes the reaper. From now on {@link #advanceClock} waits no longer than the timeout it is given. */

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class TicklessTimerTest {
     private final TicklessTimer timer = new TicklessTimer("test");
@@ -50,6 +52,23 @@ class TicklessTimerTest {
 
         assertThat(expired).succeedsWithin(Duration.ofSeconds(10));
         assertThat(ended).isNotDone();
+    }
+
+    @Test
+    @Timeout(30)
+    void timerWithItsOwnReaperRunsTasksAndClosesWithoutADeadline() throws Exception {
+        Timer reaped = TicklessTimer.withReaper("reaped");
+        CompletableFuture<String> thread = new CompletableFuture<>();
+
+        reaped.add(new TimerTask(5) {
+            @Override
+            public void run() {
+                thread.complete(Thread.currentThread().getName());
+            }
+        });
+
+        assertThat(thread.get()).isEqualTo("executor-reaped");
+        reaped.close();
     }
 
     @Test

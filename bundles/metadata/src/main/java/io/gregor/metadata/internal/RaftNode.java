@@ -3,6 +3,7 @@ package io.gregor.metadata.internal;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.replication.TicklessTimer;
 import io.gregor.internal.storage.DiskAccess;
 import io.gregor.internal.storage.StorageFaultException;
 import java.io.File;
@@ -42,7 +43,6 @@ import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 import org.apache.kafka.server.fault.FaultHandler;
 import org.apache.kafka.server.util.KafkaScheduler;
-import org.apache.kafka.server.util.timer.SystemTimer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private final MetadataDirectory directory;
     private final KafkaRaftLog log;
     private final KafkaNetworkChannel channel;
-    private final SystemTimer expirationTimer;
+    private final TicklessTimer expirationTimer;
     private final TimingWheelExpirationService expiration;
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final KafkaRaftClientDriver<ApiMessageAndVersion> driver;
@@ -84,7 +84,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         scheduler.startup();
         log = openLog(config);
         channel = new RaftChannel(config.values(), metrics, time, logContext).open(threadPrefix);
-        expirationTimer = new SystemTimer("raft-expiration-executor");
+        expirationTimer = new TicklessTimer("raft-expiration-executor");
         expiration = new TimingWheelExpirationService(expirationTimer);
         client = new KafkaRaftClient<>(
                 OptionalInt.of(config.nodeId()),
@@ -176,6 +176,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     /** Leaves the quorum and closes all resources. A leader first waits up to five seconds for a successor. */
     @Override
     public void close() {
+        expirationTimer.wake();
         Utils.swallow(LOGGER, expiration::shutdown);
         Utils.closeQuietly(expirationTimer, "expiration timer");
         Utils.swallow(LOGGER, driver::shutdown);

@@ -20,7 +20,6 @@ import org.apache.kafka.server.share.dlq.ShareGroupDLQManager;
 import org.apache.kafka.server.share.metrics.ShareGroupMetrics;
 import org.apache.kafka.server.share.persister.Persister;
 import org.apache.kafka.server.share.session.ShareSessionCache;
-import org.apache.kafka.server.util.timer.SystemTimerReaper;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.storage.internals.log.LogConfig;
 
@@ -43,7 +42,6 @@ public final class ShareParts implements AutoCloseable {
 
     private final ShareSessionCache cache;
     private final ShareFetchPurgatory purgatory;
-    private final TicklessTimer lockDeadlines = new TicklessTimer(LOCK_TIMER);
     private final Timer lockTimer;
     private final ShareGroupMetrics metrics;
     private final ShareGroupDLQManager deadLetters;
@@ -59,7 +57,7 @@ public final class ShareParts implements AutoCloseable {
         deadLetters = deadLetters(config, services, metrics, time);
         purgatory = new ShareFetchPurgatory(
                 services.node().nodeId(), config.shareFetchPurgatoryPurgeIntervalRequests(), sessions::isOpen);
-        lockTimer = new SystemTimerReaper(LOCK_TIMER + "-reaper", lockDeadlines);
+        lockTimer = TicklessTimer.withReaper(LOCK_TIMER);
         ShareSettings settings = new ShareSettings(
                 config,
                 services.groups(),
@@ -132,7 +130,6 @@ public final class ShareParts implements AutoCloseable {
         partitions.close();
         purgatory.close();
         deadLetters.stop();
-        lockDeadlines.wake();
         Utils.closeQuietly(lockTimer, LOCK_TIMER);
         Utils.closeQuietly(metrics, "metrics of share groups");
     }
