@@ -22,6 +22,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The three nodes of a target. It keeps no connection between calls. Immutable. */
 record Cluster(Target target, Options options) {
+    private static final int WRITES_AT_ONCE = 50;
     private static final long POLL_MS = 200;
 
     /** A partition and the node that its requests go to. */
@@ -114,9 +115,10 @@ record Cluster(Target target, Options options) {
                     .mapToObj(index ->
                             new Partition(id, index, node(assignment.get(index).get(0))))
                     .toList();
-            for (Partition partition : partitions) {
-                try (Producers producer = new Producers(List.of(partition), 1, Producers.SMALL_BATCH)) {
-                    await("a write to partition=" + name + "-" + partition.index(), producer::tryWrite);
+            for (int from = 0; from < partitions.size(); from += WRITES_AT_ONCE) {
+                List<Partition> some = partitions.subList(from, Math.min(partitions.size(), from + WRITES_AT_ONCE));
+                try (Producers producers = new Producers(some, some.size(), Producers.SMALL_BATCH)) {
+                    await("the first writes to topic=" + name, producers::tryWrite);
                 }
             }
             await("full ISRs of topic=" + name, () -> isInSync(admin, name));

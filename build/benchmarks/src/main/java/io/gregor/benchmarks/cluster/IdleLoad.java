@@ -11,7 +11,7 @@ record IdleLoad(Options options, Report report) {
         int partitions = options.number("--partitions");
         String topic = "idle-" + partitions;
         String load = String.format(Locale.ROOT, "idle, %,d partitions", partitions);
-        Steps.progress(load + ": creating them, with one record each");
+        Steps.progress(load + ": creating them and writing to each");
         Steps.atOnce(clusters, cluster -> cluster.onlyTopic(topic, Cluster.evenly(partitions)));
         Steps.progress(load + ": settling for " + options.number("--settle-seconds") + " s");
         Steps.letPass(Duration.ofSeconds(options.number("--settle-seconds")));

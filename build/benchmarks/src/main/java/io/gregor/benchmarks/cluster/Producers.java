@@ -48,9 +48,7 @@ final class Producers implements AutoCloseable {
     Histogram run(Duration maxTime, long maxRequests) throws IOException {
         Histogram latencies = new Histogram(3);
         long endNs = System.nanoTime() + maxTime.toNanos();
-        for (ProduceConnection connection : connections) {
-            connection.send();
-        }
+        sendAll();
         long sent = connections.size();
         while (latencies.getTotalCount() < sent) {
             for (ProduceConnection connection : select()) {
@@ -69,19 +67,29 @@ final class Producers implements AutoCloseable {
         return latencies;
     }
 
-    /** Sends one request on the first connection. Returns false after an error that a producer would retry. */
+    /** Sends one request on each connection. Returns false after an error that a producer would retry. */
     boolean tryWrite() throws IOException {
-        ProduceConnection connection = connections.get(0);
-        connection.send();
-        do {
-            select();
-        } while (!connection.proceed());
-        Errors error = connection.result();
-        if (error.exception() instanceof RetriableException) {
-            return false;
+        sendAll();
+        int responses = 0;
+        while (responses < connections.size()) {
+            for (ProduceConnection connection : select()) {
+                responses += connection.proceed() ? 1 : 0;
+            }
         }
-        checkAcknowledged(connection, error);
+        for (ProduceConnection connection : connections) {
+            Errors error = connection.result();
+            if (error.exception() instanceof RetriableException) {
+                return false;
+            }
+            checkAcknowledged(connection, error);
+        }
         return true;
+    }
+
+    private void sendAll() throws IOException {
+        for (ProduceConnection connection : connections) {
+            connection.send();
+        }
     }
 
     private static void checkAcknowledged(ProduceConnection connection, Errors error) {
