@@ -117,7 +117,11 @@ final class DirectLeader implements LeaderEndPoint {
     }
 
     @Override
-    public OffsetAndEpoch listOffset(TopicPartition partition, int currentLeaderEpoch, long timestamp) {
+    public OffsetAndEpoch listOffset(TopicPartition partition, int currentLeaderEpoch, long timestamp)
+            throws IOException {
+        if (isDown) {
+            throw new IOException("connection reset");
+        }
         TimestampAndOffset found = PartitionReads.offsetForTimestamp(
                         broker.replicas.partitions().require(partition),
                         timestamp,

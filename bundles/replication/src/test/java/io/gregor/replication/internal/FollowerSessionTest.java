@@ -198,6 +198,14 @@ class FollowerSessionTest extends LeaderFixture {
     }
 
     @Test
+    void newSessionOfAFollowerDropsTheCopyOfItsOldOne() {
+        new SessionFollower(broker, 2, FIRST);
+
+        assertThat(three.fetch()).isEmpty();
+        assertThat(two.fetch()).as("a rebuilt copy reads all partitions").containsOnlyKeys(FIRST, SECOND);
+    }
+
+    @Test
     void droppedCopyOfASessionIsRebuilt() {
         broker.clock.skip(60_000);
         broker.replicas.checkFollowers();

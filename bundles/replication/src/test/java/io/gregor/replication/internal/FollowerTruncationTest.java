@@ -136,8 +136,9 @@ class FollowerTruncationTest extends FetcherFixture {
         history(leader, "5a 6b");
         follow(A);
 
-        fetch(1);
+        fetch(2);
 
+        assertThat(fetcher.fetch()).as("the delay before it asks again").isPositive();
         assertThat(content(follower, A)).isEqualTo("5a");
     }
 

@@ -124,6 +124,33 @@ class ReplicaFetcherTest extends FetcherFixture {
         assertThat(state.status().condition()).isEqualTo(Condition.FETCHING);
     }
 
+    @Test
+    void takesAResponseThatIsLargerThanItsSegments() {
+        produce(A, "abc");
+        follower.configure(A, Map.of("internal.segment.bytes", "100"));
+        follow(A);
+
+        fetch(1);
+
+        assertThat(content(follower, A)).isEqualTo("5a 5b 5c");
+        assertThat(follower.log(A).numberOfSegments()).isEqualTo(3);
+    }
+
+    @Test
+    void aFailedOffsetLookupDelaysOnlyItsPartition() {
+        produce(A, "aa");
+        produce(B, "b");
+        leader.log(A).maybeIncrementLogStartOffset(1, LogStartOffsetIncrementReason.SegmentDeletion);
+        PartitionFetchState state = follow(A);
+        follow(B);
+        wire.whileInFlight(response -> wire.isDown = true);
+
+        fetch(1);
+
+        assertThat(state.status().condition()).isEqualTo(Condition.RETRYING);
+        assertThat(content(follower, B)).isEqualTo("5b");
+    }
+
     // KAFKA-7786
     @Test
     void aFencedRequestOfThePreviousEpochFailsNothing() {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.FencedLeaderEpochException;
+import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -178,7 +179,7 @@ public final class ReplicaFetcher implements AutoCloseable {
                         .orElse(true);
     }
 
-    private void apply(FetchResponseData response) throws IOException {
+    private void apply(FetchResponseData response) {
         int bytes = 0;
         for (FetchableTopicResponse topic : response.responses()) {
             for (PartitionData data : topic.partitions()) {
@@ -193,7 +194,7 @@ public final class ReplicaFetcher implements AutoCloseable {
         context.broker().logs().topicStats().updateReplicationBytesIn(bytes);
     }
 
-    private void apply(PartitionFetchState state, PartitionData data) throws IOException {
+    private void apply(PartitionFetchState state, PartitionData data) {
         active.add(state);
         try {
             Errors error = Errors.forCode(data.errorCode());
@@ -213,7 +214,9 @@ public final class ReplicaFetcher implements AutoCloseable {
     private void append(PartitionFetchState state, PartitionData data) {
         MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(data);
         state.log().append(state.position().endOffset(), records, data.highWatermark(), data.logStartOffset());
-        state.refresh();
+        if (!state.refresh() && records.validBytes() > 0) {
+            throw new InvalidRecordException("the leader sent records of a later leader epoch");
+        }
         state.setLag(Math.max(0, data.highWatermark() - state.position().endOffset()));
         state.backoff().reset();
         if (state.condition() != Condition.THROTTLED || !isThrottled(state)) {
@@ -228,7 +231,7 @@ public final class ReplicaFetcher implements AutoCloseable {
     }
 
     /** Handles a response without usable records. Its high watermark may cover records that are about to go. */
-    private void reposition(PartitionFetchState state, Errors error, PartitionData data) throws IOException {
+    private void reposition(PartitionFetchState state, Errors error, PartitionData data) {
         try {
             switch (error) {
                 case NONE ->
@@ -249,6 +252,8 @@ public final class ReplicaFetcher implements AutoCloseable {
             fail(state, e);
         } catch (ApiException e) {
             retry(state, e);
+        } catch (IOException e) {
+            retry(state, new NetworkException(e.getMessage()));
         }
     }
 

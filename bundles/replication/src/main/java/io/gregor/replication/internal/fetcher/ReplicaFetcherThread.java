@@ -111,7 +111,7 @@ final class ReplicaFetcherThread {
             while (!isStopping) {
                 try {
                     fetchUntilStopped();
-                } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
+                } catch (RuntimeException | Error e) {
                     LOGGER.error("fetcher failed and starts again: thread={}", id.threadName(), e);
                     assigned.forEach(state -> state.enter(Condition.UNREACHABLE, e.toString()));
                     pause(RESTART_DELAY_MS);

@@ -132,7 +132,9 @@ public final class FollowerLog {
                 throw new IllegalStateException(
                         "fetched offset=" + offset + ", but the log ends at " + log.logEndOffset());
             }
-            if (records.sizeInBytes() > 0) {
+            if (records.sizeInBytes() > log.config().segmentSize()) {
+                appendBatchByBatch(log, records);
+            } else if (records.sizeInBytes() > 0) {
                 log.appendAsFollower(records, leaderEpoch);
             }
             boolean advanced = highWatermark != log.highWatermark()
@@ -144,6 +146,15 @@ public final class FollowerLog {
             }
             return advanced;
         });
+    }
+
+    /** The log refuses more than {@code segment.bytes} at once, and the leader's segments may be larger. */
+    private void appendBatchByBatch(UnifiedLog log, MemoryRecords records) {
+        int position = 0;
+        for (RecordBatch batch : records.batches()) {
+            log.appendAsFollower(records.slice(position, batch.sizeInBytes()), leaderEpoch);
+            position += batch.sizeInBytes();
+        }
     }
 
     /**

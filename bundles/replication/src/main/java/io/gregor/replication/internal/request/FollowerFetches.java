@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.LogReadResult;
@@ -69,8 +70,9 @@ public final class FollowerFetches {
             }
             session.close();
         }
-        dropUnused();
-        return new FollowerSession(broker, reader, params, fetch);
+        FollowerSession created = new FollowerSession(broker, reader, params, fetch);
+        drop(created::supersedes);
+        return created;
     }
 
     private void putBack(
@@ -89,8 +91,12 @@ public final class FollowerFetches {
 
     /** Drops the copies of sessions that have ended, which Kafka's cache does not report. */
     public void dropUnused() {
+        drop(session -> session.isUnusedFor(UNUSED_MS));
+    }
+
+    private void drop(Predicate<FollowerSession> hasEnded) {
         sessions.forEach((id, session) -> {
-            if (session.isUnusedFor(UNUSED_MS) && sessions.remove(id, session)) {
+            if (hasEnded.test(session) && sessions.remove(id, session)) {
                 session.close();
             }
         });

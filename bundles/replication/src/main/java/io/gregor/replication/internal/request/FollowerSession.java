@@ -4,6 +4,7 @@ import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.SessionFetch;
 import io.gregor.replication.internal.partition.BrokerContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -153,6 +154,11 @@ final class FollowerSession implements DelayedOperationKey {
         } else if (partition.isIdle()) {
             active.remove(partition);
         }
+    }
+
+    /** Whether the other session has ended, since a follower fetches a partition in one session at a time. */
+    boolean supersedes(FollowerSession other) {
+        return replicaId == other.replicaId && !Collections.disjoint(all.keySet(), other.all.keySet());
     }
 
     /** Whether no fetch has begun for about this long. Any thread may ask. */
