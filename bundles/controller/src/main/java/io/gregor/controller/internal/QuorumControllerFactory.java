@@ -32,6 +32,9 @@ import org.apache.kafka.storage.internals.log.LogConfig;
 
 /** Builds Kafka's quorum controller from the node's configuration. Immutable. */
 public final class QuorumControllerFactory {
+    /** Kafka checks 8 times, which leaves a dead broker's partitions without a leader for up to 1.1 s longer. */
+    private static final int CHECKS_PER_SESSION = 36;
+
     private final NodeConfig node;
     private final AbstractKafkaConfig config;
     private final NodeIdentity identity;
@@ -97,7 +100,10 @@ public final class QuorumControllerFactory {
     }
 
     private void setIntervals(QuorumController.Builder builder) {
-        builder.setSessionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs()))
+        long sessionNs = TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs());
+        builder.setSessionTimeoutNs(sessionNs)
+                .setFenceStaleBrokerIntervalNs(
+                        Math.max(TimeUnit.MILLISECONDS.toNanos(1), sessionNs / CHECKS_PER_SESSION))
                 .setLeaderImbalanceCheckIntervalNs(leaderImbalanceCheckIntervalNs())
                 .setMaxIdleIntervalNs(maxIdleIntervalNs())
                 .setUncleanLeaderElectionCheckIntervalMs(
