@@ -59,7 +59,7 @@ final class ProduceLoad {
 
     /** Gives each target the same time, with every number of connections. The bulk load has little code of its own. */
     private void warmUp(List<Side> sides) throws Exception {
-        Duration each = Duration.ofSeconds(options.number("--warmup-seconds")).dividedBy(size == Size.SMALL ? 1 : 6);
+        Duration each = Duration.ofSeconds(options.number("--warmup-seconds")).dividedBy(size == Size.SMALL ? 1 : 2);
         long endNs = System.nanoTime() + each.toNanos() * sides.size();
         List<Integer> counts = options.connections();
         for (int pair = 0; System.nanoTime() - endNs < 0; pair++) {
