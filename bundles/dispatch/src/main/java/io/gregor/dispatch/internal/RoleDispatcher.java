@@ -56,7 +56,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
         if (filters == null) {
             handle(request, request.isEmbedded() ? nowNs() : 0);
         } else if (filters.passes(request)) {
-            handle(request, nowNs());
+            handle(request, request.isEmbedded() ? nowNs() : request.response().handlerStartNs());
             leaveFilters(request);
         }
     }

@@ -89,6 +89,11 @@ final class CurrentFilterCall {
         return callNs;
     }
 
+    /** When the last call returned. */
+    long endNs() {
+        return startNs + callNs;
+    }
+
     /** The bytes that the last call allocated. */
     long callBytes() {
         return callBytes;

@@ -115,6 +115,7 @@ final class FilterExecution implements ResponseFilters {
         if (!slot.end()) {
             return Step.ENDED;
         }
+        request.response().filterReturned(slot.endNs());
         filter.recordCall(apiKey(), slot.callNs(), slot.callBytes(), thrown);
         if (thrown != null) {
             removeLast(Step.CONTINUE);

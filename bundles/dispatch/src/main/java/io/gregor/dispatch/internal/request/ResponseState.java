@@ -120,6 +120,11 @@ public final class ResponseState {
         return handlerStartNs == 0 ? request.times().dequeuedNs() : handlerStartNs;
     }
 
+    /** The handler's time begins when the last filter returns, which saves reading the clock again. */
+    public void filterReturned(long nowNs) {
+        handlerStartNs = nowNs;
+    }
+
     /** Sets the filters that the response must pass, or null for none. Called by the handler thread. */
     public void filters(@Nullable ResponseFilters waiting) {
         filters = waiting;
