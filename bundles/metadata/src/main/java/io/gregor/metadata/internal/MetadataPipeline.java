@@ -71,7 +71,7 @@ public final class MetadataPipeline implements MetadataFeed, AutoCloseable {
     public CompletableFuture<Void> start(List<MetadataPublisher> first, RaftClient<ApiMessageAndVersion> raft) {
         List<MetadataPublisher> publishers = new ArrayList<>(first);
         publishers.add(snapshots);
-        return loader.installPublishers(publishers).thenRun(() -> raft.register(loader));
+        return loader.installPublishers(publishers).thenRun(() -> raft.register(new CommitSplitter(loader)));
     }
 
     @Override
