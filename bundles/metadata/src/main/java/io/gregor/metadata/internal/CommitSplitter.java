@@ -35,7 +35,7 @@ record CommitSplitter(RaftClient.Listener<ApiMessageAndVersion> loader)
             part.add(batch);
             hasConfigs |= has(batch, ConfigRecord.class);
         }
-        // Raft reads no more from its log until the commit is closed.
+        // Closing the commit tells Raft that all of it is applied.
         loader.handleCommit(part.isEmpty() ? commit : MemoryBatchReader.of(part, read -> commit.close()));
     }
 
