@@ -38,6 +38,7 @@
     <module>bundles/share</module>
     <module>bundles/telemetry</module>
     <module>bundles/broker</module>
+    <module>bundles/cluster</module>
     <module>bundles/handlers-cluster</module>
     <module>bundles/handlers-data</module>
     <module>bundles/handlers-groups</module>

@@ -245,6 +245,12 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>cluster</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>handlers-cluster</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

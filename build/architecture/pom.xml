@@ -121,6 +121,12 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>cluster</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>handlers-cluster</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -185,6 +185,7 @@
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
         <include>io.gregor:broker</include>
+        <include>io.gregor:cluster</include>
       </includes>
     </dependencySet>
     <dependencySet>

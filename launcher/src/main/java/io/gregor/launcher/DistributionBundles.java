@@ -13,6 +13,7 @@ final class DistributionBundles {
             "io.gregor.security-",
             "io.gregor.quotas",
             "io.gregor.telemetry",
+            "io.gregor.cluster",
             "io.gregor.shell",
             "org.apache.felix.gogo.",
             "org.apache.felix.fileinstall");

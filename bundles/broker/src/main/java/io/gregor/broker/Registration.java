@@ -1,6 +1,7 @@
 package io.gregor.broker;
 
 import io.gregor.broker.internal.BrokerRegistrationRewriter;
+import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.Configurations;
@@ -144,8 +145,8 @@ public final class Registration {
                 channel,
                 identity.clusterId(),
                 channel.listeners().toBrokerRegistrationRequest(),
-                BrokerFeatures.createDefaultFeatureMap(BrokerFeatures.createDefault(
-                        values.getBoolean(ServerConfigs.UNSTABLE_FEATURE_VERSIONS_ENABLE_CONFIG))),
+                GregorNodes.marked(BrokerFeatures.createDefaultFeatureMap(BrokerFeatures.createDefault(
+                        values.getBoolean(ServerConfigs.UNSTABLE_FEATURE_VERSIONS_ENABLE_CONFIG)))),
                 directories.previousBrokerEpoch()));
         metrics.newGauge(STATE_GAUGE, () -> lifecycle.state().value());
     }

@@ -1,5 +1,6 @@
 package io.gregor.controller.internal;
 
+import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.registration.AdvertisedListeners;
@@ -59,7 +60,12 @@ final class ControllerRegistrar implements AutoCloseable {
                 ControllerRegistrar::withListeners);
         channel.listeners(listeners);
         kafka = new ControllerRegistrationManager(
-                nodeId, Time.SYSTEM, "controller-" + nodeId + "-", supportedFeatures, incarnationId, listeners);
+                nodeId,
+                Time.SYSTEM,
+                "controller-" + nodeId + "-",
+                GregorNodes.marked(supportedFeatures),
+                incarnationId,
+                listeners);
         watch = new RegistrationWatch(nodeId, incarnationId);
         registrar = new DeferredRegistration<>(
                 context, Role.CONTROLLER, ListenerRegistrar.class, new Reregistration(first, channel, watch));
