@@ -105,6 +105,13 @@ public final class GregorProcess implements AutoCloseable {
      * single role listens on only one of the ports.
      */
     public static GregorProcess launch(String config, Path home, int port, int controllerPort, String... overrides) {
+        GregorProcess node = prepare(config, home, port, controllerPort, overrides);
+        node.launchAgain();
+        return node;
+    }
+
+    /** The same node without a process; {@link #launchFrom} starts one. */
+    public static GregorProcess prepare(String config, Path home, int port, int controllerPort, String... overrides) {
         List<String> all = new ArrayList<>(SMALL_INTERNAL_TOPICS);
         all.add("group.initial.rebalance.delay.ms=0");
         all.add("controller.quorum.voters=1@127.0.0.1:" + controllerPort);
@@ -115,9 +122,7 @@ public final class GregorProcess implements AutoCloseable {
                     default -> "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort;
                 });
         all.addAll(Arrays.asList(overrides));
-        GregorProcess node = new GregorProcess(home, config, port, controllerPort, all);
-        node.launchAgain();
-        return node;
+        return new GregorProcess(home, config, port, controllerPort, all);
     }
 
     /**
@@ -143,11 +148,16 @@ public final class GregorProcess implements AutoCloseable {
 
     /** Starts the process on the same home with the same arguments; returns at once. */
     public void launchAgain() {
+        launchFrom(DISTRIBUTION);
+    }
+
+    /** Like {@link #launchAgain}, with any release. */
+    public void launchFrom(Path distribution) {
         WarmClassArchive.ensure();
         List<String> command = new ArrayList<>(List.of(
-                DISTRIBUTION.resolve("bin/gregor").toString(),
+                distribution.resolve("bin/gregor").toString(),
                 "start",
-                DISTRIBUTION.resolve("config").resolve(config).toString(),
+                distribution.resolve("config").resolve(config).toString(),
                 "--home",
                 home.toString()));
         for (String override : overrides) {
@@ -216,8 +226,13 @@ public final class GregorProcess implements AutoCloseable {
 
     /** Runs {@code bin/gregor} with these arguments, waits for its end, and returns what it printed. */
     public static Finished gregor(Path directory, String... arguments) {
+        return gregor(DISTRIBUTION, directory, arguments);
+    }
+
+    /** Runs {@code bin/gregor} of any release. */
+    public static Finished gregor(Path distribution, Path directory, String... arguments) {
         List<String> command =
-                new ArrayList<>(List.of(DISTRIBUTION.resolve("bin/gregor").toString()));
+                new ArrayList<>(List.of(distribution.resolve("bin/gregor").toString()));
         command.addAll(Arrays.asList(arguments));
         try {
             Path output = Files.createTempFile(directory, "command", ".log");

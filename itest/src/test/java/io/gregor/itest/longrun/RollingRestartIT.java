@@ -1,21 +1,16 @@
 package io.gregor.itest.longrun;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.NodeSpec;
-import io.gregor.itest.cluster.Waits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.ElectionType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -28,9 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = RollingRestartIT.PASSES, matches = ".*")
 class RollingRestartIT {
     static final String PASSES = "gregor.it.roll.passes";
-
-    /** Kafka's JVM ends with 128 + SIGTERM after a clean shutdown. */
-    private static final List<Integer> CLEAN_EXIT = List.of(0, 143);
 
     private final RunOptions options = RunOptions.read(PASSES, Cluster.BROKERS);
     private final Random random = new Random(options.seed());
@@ -50,11 +42,9 @@ class RollingRestartIT {
             try (DefaultClients clients = new DefaultClients(cluster.bootstrap(), directory)) {
                 clients.start();
                 clients.awaitProgress();
-                IntStream.rangeClosed(1, options.repetitions()).forEach(pass -> roll(cluster, clients, pass));
-                assertThat(clients.tallies()).allSatisfy(tally -> {
-                    assertThat(clients.lost(tally).stream()).as("lost records").isEmpty();
-                    assertThat(tally.errors()).as("errors").isEmpty();
-                });
+                Roll roll = new Roll(cluster, clients);
+                IntStream.rangeClosed(1, options.repetitions()).forEach(pass -> pass(roll, pass));
+                roll.assertUnharmed();
                 System.out.println("PASSED: " + options + " lost=0 " + clients.tallies());
             }
         } catch (RuntimeException | AssertionError failure) {
@@ -63,28 +53,10 @@ class RollingRestartIT {
         }
     }
 
-    private void roll(Cluster cluster, DefaultClients clients, int pass) {
+    private void pass(Roll roll, int pass) {
         List<Integer> order = new ArrayList<>(Cluster.BROKERS);
         Collections.shuffle(order, random);
-        for (int node : order) {
-            long startNs = System.nanoTime();
-            assertThat(cluster.stop(node)).as("exit status of node=%d", node).isIn(CLEAN_EXIT);
-            long stoppedNs = System.nanoTime();
-            cluster.restart(node);
-            cluster.topics().awaitFullIsr();
-            // Gives the node its partitions back, so that each stop moves leaders and coordinators.
-            Waits.get(cluster.admin().electLeaders(ElectionType.PREFERRED, null).partitions());
-            clients.awaitProgress();
-            System.out.printf(
-                    Locale.ROOT,
-                    "pass %d/%d: restarted=%d stopSeconds=%.1f seconds=%.1f %s%n",
-                    pass,
-                    options.repetitions(),
-                    node,
-                    (stoppedNs - startNs) / 1e9,
-                    (System.nanoTime() - startNs) / 1e9,
-                    clients.tallies());
-        }
+        order.forEach(node -> roll.restart("pass " + pass + "/" + options.repetitions(), node));
     }
 
     private NodeSpec combined(NodeSpec broker) {

@@ -46,7 +46,7 @@ record RunOptions(int repetitions, long seed, Map<Integer, String> programs, Pat
         return jars != null && jars.length > 0;
     }
 
-    private static String property(String key, String byDefault, String pattern, String expected) {
+    static String property(String key, String byDefault, String pattern, String expected) {
         String value = System.getProperty(key, byDefault);
         if (!value.matches(pattern)) {
             throw refused(key, value, expected);
@@ -54,7 +54,7 @@ record RunOptions(int repetitions, long seed, Map<Integer, String> programs, Pat
         return value;
     }
 
-    private static IllegalArgumentException refused(String key, String value, String expected) {
+    static IllegalArgumentException refused(String key, String value, String expected) {
         return new IllegalArgumentException(key + "=" + value + " must be " + expected + "; see docs/reliability.md");
     }
 
