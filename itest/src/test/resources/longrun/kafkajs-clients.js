@@ -1,20 +1,31 @@
-// A producer and a group consumer of kafkajs with default settings. RollingRestartIT reads what they print.
-// usage: node kafkajs-clients.js BOOTSTRAP TOPIC    (runs until standard input ends)
+// A producer and a group consumer of kafkajs with default settings. DefaultClients reads what they print.
+// usage: node kafkajs-clients.js BOOTSTRAP TOPIC [MECHANISM USER PASSWORD CA_FILE]    (runs until standard input ends)
 const { Console } = require('console')
+const { readFileSync } = require('fs')
 const { setTimeout: pause } = require('timers/promises')
 const { Kafka } = require('kafkajs')
+const defaultSocket = require('kafkajs/src/network/socketFactory')()
 
 // kafkajs logs to the console, and standard output is for the events.
 global.console = new Console(process.stderr)
 const report = (...words) => process.stdout.write(words.join(' ').replaceAll('\n', ' ') + '\n')
 
-const [bootstrap, topic] = process.argv.slice(2)
-const kafka = new Kafka({ brokers: bootstrap.split(',') })
+// Reports a connection that ends or fails before kafkajs has closed it.
+function socketFactory(options) {
+  const socket = defaultSocket(options)
+  const onLoss = error => socket.writableEnded || report('dropped', options.port, error ?? 'closed by the node')
+  return socket.prependOnceListener('end', onLoss).prependOnceListener('error', onLoss)
+}
+
+const [bootstrap, topic, mechanism, username, password, authority] = process.argv.slice(2)
+const security = mechanism && { ssl: { ca: readFileSync(authority) }, sasl: { mechanism, username, password } }
+const kafka = new Kafka({ brokers: bootstrap.split(','), socketFactory, ...security })
 
 async function produce() {
   const producer = kafka.producer()
   await producer.connect()
   for (let number = 0; ; number++) {
+    report('sent')
     await producer.send({ topic, messages: [{ key: `${number}`, value: 'x'.repeat(100) }] }).then(
       () => report('acknowledged', number),
       error => report('failed', number, error)

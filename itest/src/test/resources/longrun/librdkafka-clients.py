@@ -1,16 +1,37 @@
-"""A producer and a group consumer of librdkafka with default settings. RollingRestartIT reads what they print.
+"""A producer and a group consumer of librdkafka with default settings. DefaultClients reads what they print.
 
-usage: python3 librdkafka-clients.py BOOTSTRAP TOPIC    (runs until standard input ends)
+usage: python3 librdkafka-clients.py BOOTSTRAP TOPIC [MECHANISM USER PASSWORD CA_FILE]    (runs until standard input ends)
 """
 import itertools
+import logging
+import re
 import select
 import sys
 
 from confluent_kafka import Consumer, Producer
 
-bootstrap, topic = sys.argv[1:]
-producer = Producer({"bootstrap.servers": bootstrap})
-consumer = Consumer({"bootstrap.servers": bootstrap, "group.id": topic, "auto.offset.reset": "earliest"})
+LOST = re.compile(r"^FAIL .*\((_TRANSPORT|_SSL|_AUTHENTICATION)\)")
+CLOSED_BY_CLIENT = re.compile("Closing connection due to nodename change|max idle time")
+
+
+class ConnectionLog(logging.Handler):
+    """librdkafka names the reason for the end of each connection only in its debug log."""
+
+    def emit(self, record):
+        line = record.getMessage()
+        print(record.created, line, file=sys.stderr)
+        if LOST.search(line) and not CLOSED_BY_CLIENT.search(line):
+            print("dropped", line, flush=True)
+
+
+logging.basicConfig(level=logging.DEBUG, handlers=[ConnectionLog()])
+bootstrap, topic, *login = sys.argv[1:]
+settings = {"bootstrap.servers": bootstrap, "debug": "broker", "logger": logging.getLogger()}
+if login:
+    settings["security.protocol"] = "SASL_SSL"
+    settings.update(zip(["sasl.mechanism", "sasl.username", "sasl.password", "ssl.ca.location"], login))
+producer = Producer(settings)
+consumer = Consumer({**settings, "group.id": topic, "auto.offset.reset": "earliest"})
 consumer.subscribe([topic])
 
 
@@ -22,6 +43,7 @@ def on_delivery(error, record):
 
 
 for number in itertools.count():
+    print("sent", flush=True)
     producer.produce(topic, key=str(number), value="x" * 100, on_delivery=on_delivery)
     producer.poll(0)
     for record in consumer.consume(1000, 0):

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -31,8 +32,9 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * One controller and the brokers 1, 2 and 3, each a process. Broker n is in rack {@code rack-n} and has two log
- * directories, the listener PLAINTEXT for clients and the listener REPLICATION for brokers. Owned by the test thread.
+ * Controllers and the brokers 1, 2 and 3, each a process. Broker n is in rack {@code rack-n} and has two log
+ * directories, the listener PLAINTEXT for clients and the listener REPLICATION for brokers. Nodes with ids from
+ * {@link #CONTROLLER} are controllers only. Owned by the test thread.
  */
 public final class Cluster implements AutoCloseable {
     public static final String ID = "AAAAAAAAQAmAAAAAAAAAAA";
@@ -57,7 +59,8 @@ public final class Cluster implements AutoCloseable {
 
     private final Path directory;
     private final Function<NodeSpec, ClusterNode> program;
-    private final int controllerPort = GregorProcess.freePort();
+    private final List<Integer> voters;
+    private final Map<Integer, Integer> controllerPorts = new ConcurrentSkipListMap<>();
     private final Map<Integer, Member> members = new ConcurrentSkipListMap<>();
     private Admin admin;
 
@@ -75,13 +78,30 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts no node. The program is, for example, {@code spec -> new GregorNode(spec.with(settings))}. */
     public Cluster(Path directory, Function<NodeSpec, ClusterNode> program) {
+        this(directory, List.of(CONTROLLER), program);
+    }
+
+    /** The same with other voters. A broker that is among them is a combined node. */
+    public Cluster(Path directory, List<Integer> voters, Function<NodeSpec, ClusterNode> program) {
+        this.voters = voters;
         this.directory = directory.toAbsolutePath();
         this.program = program;
     }
 
-    /** Formats and starts the four nodes, and waits until the brokers serve. */
+    /** Formats and starts the voters and brokers, and waits until the brokers serve. */
     public void start() {
-        add(CONTROLLER, 1, 2, 3);
+        add(firstNodes().toArray());
+    }
+
+    private IntStream firstNodes() {
+        return Stream.concat(voters.stream(), BROKERS.stream())
+                .mapToInt(id -> id)
+                .distinct();
+    }
+
+    /** The port of the listener CONTROLLER, also of a node that is not added yet. */
+    public int controllerPort(int id) {
+        return controllerPorts.computeIfAbsent(id, absent -> GregorProcess.freePort());
     }
 
     /** Formats and starts new nodes in parallel, and waits until they serve. */
@@ -102,8 +122,12 @@ public final class Cluster implements AutoCloseable {
         assertThat(home.toFile().mkdirs()).as("%s is created", home).isTrue();
         List<String> settings = new ArrayList<>(SETTINGS);
         settings.add("node.id=" + id);
-        settings.add("controller.quorum.voters=" + CONTROLLER + "@127.0.0.1:" + controllerPort);
-        if (id == CONTROLLER) {
+        settings.add("controller.quorum.voters="
+                + voters.stream()
+                        .map(voter -> voter + "@127.0.0.1:" + controllerPort(voter))
+                        .collect(Collectors.joining(",")));
+        if (id >= CONTROLLER) {
+            int controllerPort = controllerPort(id);
             Path data = home.resolve("data");
             return new NodeSpec(id, home, controllerPort, List.of(data), settings)
                     .with(List.of(
@@ -112,13 +136,15 @@ public final class Cluster implements AutoCloseable {
                             "listeners=CONTROLLER://127.0.0.1:" + controllerPort,
                             "log.dirs=" + data));
         }
+        boolean isVoter = voters.contains(id);
         int port = GregorProcess.freePort();
         List<Path> logDirs = List.of(home.resolve("data-a"), home.resolve("data-b"));
         return new NodeSpec(id, home, port, logDirs, settings)
                 .with(List.of(
-                        "process.roles=broker",
+                        "process.roles=" + (isVoter ? "broker,controller" : "broker"),
                         "listeners=PLAINTEXT://127.0.0.1:" + port + ",REPLICATION://127.0.0.1:"
-                                + GregorProcess.freePort(),
+                                + GregorProcess.freePort()
+                                + (isVoter ? ",CONTROLLER://127.0.0.1:" + controllerPort(id) : ""),
                         "inter.broker.listener.name=REPLICATION",
                         "broker.rack=rack-" + id,
                         "log.dirs=" + logDirs.get(0) + "," + logDirs.get(1)));
@@ -137,6 +163,13 @@ public final class Cluster implements AutoCloseable {
                     .until(() -> RawClient.responds(spec(id).port()));
         }
         awaitUnfenced();
+    }
+
+    /** Starts a stopped node as another program, on the same data and ports. Later restarts keep that program. */
+    public void restartAs(int id, Function<NodeSpec, ClusterNode> other) {
+        assertThat(isAlive(id)).as("node %d is still alive", id).isFalse();
+        members.put(id, new Member(spec(id), other.apply(spec(id))));
+        restart(id);
     }
 
     /** Sends SIGTERM, waits for the end and returns the exit status. */
@@ -215,15 +248,15 @@ public final class Cluster implements AutoCloseable {
         members.get(id).node.format();
     }
 
-    /** Brings back the controller and the brokers 1 to 3, and kills brokers that were added. */
+    /** Brings back the voters and the brokers 1 to 3, and kills brokers that were added. */
     public void restore() {
         int[] added = ids().stream()
-                .filter(id -> id != CONTROLLER && !BROKERS.contains(id) && isAlive(id))
+                .filter(id -> id < CONTROLLER && !BROKERS.contains(id) && isAlive(id))
                 .mapToInt(id -> id)
                 .toArray();
         kill(added);
         ids().stream().filter(id -> members.get(id).isPaused).forEach(this::resume);
-        restart(IntStream.of(CONTROLLER, 1, 2, 3).filter(id -> !isAlive(id)).toArray());
+        restart(firstNodes().filter(id -> !isAlive(id)).toArray());
         IntStream.of(added).forEach(this::awaitFenced);
     }
 
@@ -240,7 +273,7 @@ public final class Cluster implements AutoCloseable {
     /** The brokers that are alive and not paused. */
     public List<Integer> running() {
         return ids().stream()
-                .filter(id -> id != CONTROLLER && isAlive(id) && !members.get(id).isPaused)
+                .filter(id -> id < CONTROLLER && isAlive(id) && !members.get(id).isPaused)
                 .toList();
     }
 

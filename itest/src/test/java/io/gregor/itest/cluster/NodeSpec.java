@@ -11,8 +11,18 @@ import java.util.stream.Stream;
  * @param settings a complete configuration as {@code key=value}; of two values for a key the later is in effect
  */
 public record NodeSpec(int id, Path home, int port, List<Path> logDirs, List<String> settings) {
+    /** Whether the node is a controller and no broker. */
     public boolean isController() {
-        return id == Cluster.CONTROLLER;
+        return id >= Cluster.CONTROLLER;
+    }
+
+    /** The value of a key that is among the settings. */
+    public String setting(String key) {
+        return settings.stream()
+                .filter(setting -> setting.startsWith(key + "="))
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .substring(key.length() + 1);
     }
 
     /** The same node with more settings. */

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -25,26 +27,44 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Owned by the test thread. A producer and a group consumer of each library. Their settings are the defaults, except that
- * a new group starts at the earliest offset.
+ * a new group starts at the earliest offset and that the libraries report their connections.
  */
-final class DefaultClients implements AutoCloseable {
-    static final List<String> LIBRARIES = List.of("java", "librdkafka", "kafkajs");
+public final class DefaultClients implements AutoCloseable {
+    /** Also the names of the topics, which the test creates, and of the groups. */
+    public static final List<String> LIBRARIES = List.of("java", "librdkafka", "kafkajs");
 
     private static final String PYTHON = System.getProperty("gregor.it.python", "python3");
     private static final int RECORDS_OF_PROGRESS = 50;
 
     private final String bootstrap;
     private final Path directory;
+    private final Map<String, Object> security;
+    private final List<String> loginArguments;
+    private final Tally javaTally = new Tally("java", System::nanoTime);
+    private final JavaDisconnects disconnects = new JavaDisconnects(javaTally);
     private final Pace pace = new Pace();
     private final Map<Tally, CompletableFuture<?>> running = new LinkedHashMap<>();
     private final List<Process> processes = new ArrayList<>();
 
-    DefaultClients(String bootstrap, Path directory) {
+    /** Clients of a PLAINTEXT listener. */
+    public DefaultClients(String bootstrap, Path directory) {
+        this(bootstrap, directory, Map.of(), List.of());
+    }
+
+    /** Clients of a SASL_SSL listener. */
+    public DefaultClients(String bootstrap, Path directory, ClientLogin login) {
+        this(bootstrap, directory, login.javaSettings(), login.scriptArguments());
+    }
+
+    private DefaultClients(
+            String bootstrap, Path directory, Map<String, Object> security, List<String> loginArguments) {
+        this.security = security;
+        this.loginArguments = loginArguments;
         this.bootstrap = bootstrap;
         this.directory = directory;
     }
 
-    static void assertInstalled() throws InterruptedException {
+    public static void assertInstalled() throws InterruptedException {
         assertRuns(
                 "install python3-confluent-kafka, or set -Dgregor.it.python", PYTHON, "-c", "import confluent_kafka");
         assertRuns("install Node.js and kafkajs, and set NODE_PATH", "node", "-e", "require('kafkajs')");
@@ -61,23 +81,25 @@ final class DefaultClients implements AutoCloseable {
         }
     }
 
-    void start() throws IOException {
-        Tally tally = new Tally("java");
+    public void start() throws IOException {
+        disconnects.start();
         running.put(
-                tally,
-                CompletableFuture.anyOf(Background.run(() -> produce(tally)), Background.run(() -> consume(tally))));
-        startScript(new Tally("librdkafka"), PYTHON, "librdkafka-clients.py");
-        startScript(new Tally("kafkajs"), "node", "kafkajs-clients.js");
+                javaTally,
+                CompletableFuture.anyOf(
+                        Background.run(() -> produce(javaTally)), Background.run(() -> consume(javaTally))));
+        startScript(new Tally("librdkafka", System::nanoTime), PYTHON, "librdkafka-clients.py");
+        startScript(new Tally("kafkajs", System::nanoTime), "node", "kafkajs-clients.js");
     }
 
-    Set<Tally> tallies() {
+    public Set<Tally> tallies() {
         return running.keySet();
     }
 
     /** Waits until each library has written more records, and has read them and all earlier ones. */
-    void awaitProgress() {
+    public void awaitProgress() {
+        Map<Tally, Tally.Mark> marks = marks();
         running.forEach((tally, clients) -> {
-            int end = tally.end() + RECORDS_OF_PROGRESS;
+            int end = marks.get(tally).records() + RECORDS_OF_PROGRESS;
             Patience.until("all acknowledged records are read")
                     .until(
                             () -> {
@@ -89,12 +111,34 @@ final class DefaultClients implements AutoCloseable {
         });
     }
 
+    /** Runs the steps, waits for progress, and reports what each library saw meanwhile. Calls may be nested. */
+    public List<ClientReport> during(Runnable steps) {
+        Map<Tally, Tally.Mark> marks = marks();
+        steps.run();
+        awaitProgress();
+        Map<Tally, Tally.Mark> ends = marks();
+        return tallies().stream()
+                .map(tally -> {
+                    int end = ends.get(tally).records();
+                    return tally.since(marks.get(tally), end, stored(tally, end));
+                })
+                .toList();
+    }
+
+    private Map<Tally, Tally.Mark> marks() {
+        return tallies().stream().collect(Collectors.toMap(tally -> tally, Tally::mark));
+    }
+
     /** Reads the library's topic again, and returns the acknowledged records that it lacks. */
     BitSet lost(Tally tally) {
         int end = tally.end();
+        return tally.missingFrom(stored(tally, end), end);
+    }
+
+    private BitSet stored(Tally tally, int end) {
         Patience.until("all acknowledged records are read").until(() -> tally.isSettledUpTo(end));
         BitSet stored = new BitSet();
-        try (var consumer = consumer("final")) {
+        try (var consumer = consumer(Map.of("fetch.max.wait.ms", 10, "max.poll.records", 100_000))) {
             consumer.assign(consumer.partitionsFor(tally.library()).stream()
                     .map(one -> new TopicPartition(one.topic(), one.partition()))
                     .toList());
@@ -105,14 +149,15 @@ final class DefaultClients implements AutoCloseable {
                         .allMatch(partition -> consumer.position(partition) >= ends.get(partition));
             });
         }
-        return tally.missingFrom(stored, end);
+        return stored;
     }
 
     private void produce(Tally tally) {
-        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap);
+        Map<String, Object> settings = settings(Map.of("client.id", disconnects.clientId()));
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             for (int next = 0; pace.awaitTurn(20); next++) {
                 int number = next;
+                tally.sent();
                 producer.send(
                         new ProducerRecord<>(tally.library(), String.valueOf(number), "x".repeat(100)),
                         (metadata, error) -> {
@@ -127,7 +172,7 @@ final class DefaultClients implements AutoCloseable {
     }
 
     private void consume(Tally tally) {
-        try (var consumer = consumer(tally.library())) {
+        try (var consumer = consumer(Map.of("group.id", tally.library(), "client.id", disconnects.clientId()))) {
             consumer.subscribe(List.of(tally.library()));
             while (pace.awaitTurn(20)) {
                 try {
@@ -139,9 +184,16 @@ final class DefaultClients implements AutoCloseable {
         }
     }
 
-    private KafkaConsumer<String, String> consumer(String group) {
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", bootstrap, "group.id", group, "auto.offset.reset", "earliest");
+    private Map<String, Object> settings(Map<String, Object> own) {
+        Map<String, Object> settings = new HashMap<>(security);
+        settings.put("bootstrap.servers", bootstrap);
+        settings.putAll(own);
+        return settings;
+    }
+
+    private KafkaConsumer<String, String> consumer(Map<String, Object> own) {
+        Map<String, Object> settings = settings(own);
+        settings.put("auto.offset.reset", "earliest");
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
@@ -151,9 +203,10 @@ final class DefaultClients implements AutoCloseable {
         try (InputStream source = DefaultClients.class.getResourceAsStream("/longrun/" + name)) {
             Files.copy(source, script);
         }
-        Process process = new ProcessBuilder(interpreter, script.toString(), bootstrap, tally.library())
-                .redirectError(log.toFile())
-                .start();
+        List<String> command = new ArrayList<>(List.of(interpreter, script.toString(), bootstrap, tally.library()));
+        command.addAll(loginArguments);
+        Process process =
+                new ProcessBuilder(command).redirectError(log.toFile()).start();
         processes.add(process);
         running.put(tally, Background.run(() -> {
             process.inputReader().lines().forEach(tally::accept);
@@ -164,6 +217,7 @@ final class DefaultClients implements AutoCloseable {
     @Override
     public void close() {
         pace.stop();
+        disconnects.stop();
         processes.forEach(Process::destroyForcibly);
     }
 }

@@ -6,12 +6,12 @@ import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
 
 /** Immutable. The deadline of every wait in a long run. It is meant to find a hang, even on a saturated machine. */
-final class Patience {
+public final class Patience {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private Patience() {}
 
-    static ConditionFactory until(String event) {
+    public static ConditionFactory until(String event) {
         return await(event)
                 .atMost(LIMIT)
                 .pollDelay(Duration.ZERO)

@@ -1,15 +1,11 @@
 package io.gregor.itest.longrun;
 
-import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Cluster;
-import io.gregor.itest.cluster.NodeSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -26,8 +22,6 @@ class RollingRestartIT {
 
     private final RunOptions options = RunOptions.read(PASSES, Cluster.BROKERS);
     private final Random random = new Random(options.seed());
-    private final Map<Integer, String> voters =
-            Cluster.BROKERS.stream().collect(Collectors.toMap(id -> id, id -> "127.0.0.1:" + GregorProcess.freePort()));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -36,8 +30,8 @@ class RollingRestartIT {
     void noErrorReachesAnApplication() throws Exception {
         DefaultClients.assertInstalled();
         System.out.println("rolling restart: " + options + " directory=" + directory);
-        try (Cluster cluster = new Cluster(directory, spec -> options.node(combined(spec)))) {
-            cluster.add(1, 2, 3);
+        try (Cluster cluster = new Cluster(directory, Cluster.BROKERS, options::node)) {
+            cluster.start();
             DefaultClients.LIBRARIES.forEach(topic -> cluster.topics().create(topic, 3, "min.insync.replicas=2"));
             try (DefaultClients clients = new DefaultClients(cluster.bootstrap(), directory)) {
                 clients.start();
@@ -57,15 +51,5 @@ class RollingRestartIT {
         List<Integer> order = new ArrayList<>(Cluster.BROKERS);
         Collections.shuffle(order, random);
         order.forEach(node -> roll.restart("pass " + pass + "/" + options.repetitions(), node));
-    }
-
-    private NodeSpec combined(NodeSpec broker) {
-        String quorum =
-                Cluster.BROKERS.stream().map(id -> id + "@" + voters.get(id)).collect(Collectors.joining(","));
-        return broker.with(List.of(
-                "process.roles=broker,controller",
-                "controller.quorum.voters=" + quorum,
-                "listeners=PLAINTEXT://127.0.0.1:" + broker.port() + ",CONTROLLER://" + voters.get(broker.id()),
-                "inter.broker.listener.name=PLAINTEXT"));
     }
 }

@@ -14,12 +14,12 @@ import java.util.Random;
  *
  * @param programs {@code gregor} or {@code kafka} for each node id
  */
-record RunOptions(int repetitions, long seed, Map<Integer, String> programs, Path kafkaLibs) {
+public record RunOptions(int repetitions, long seed, Map<Integer, String> programs, Path kafkaLibs) {
     private static final String SEED = "gregor.it.seed";
     private static final String NODES = "gregor.it.nodes";
     private static final String KAFKA_LIBS = "gregor.it.kafka.libs";
 
-    static RunOptions read(String repetitionsKey, List<Integer> ids) {
+    public static RunOptions read(String repetitionsKey, List<Integer> ids) {
         String repetitions = property(repetitionsKey, "", "[1-9]\\d{0,8}", "a number from 1");
         String seed = property(SEED, String.valueOf(new Random().nextInt(1_000_000)), "-?\\d{1,18}", "a whole number");
         String[] names = property(
@@ -37,7 +37,7 @@ record RunOptions(int repetitions, long seed, Map<Integer, String> programs, Pat
         return new RunOptions(Integer.parseInt(repetitions), Long.parseLong(seed), programs, libs);
     }
 
-    ClusterNode node(NodeSpec spec) {
+    public ClusterNode node(NodeSpec spec) {
         return programs.get(spec.id()).equals("kafka") ? new KafkaNode(spec, kafkaLibs) : new GregorNode(spec);
     }
 

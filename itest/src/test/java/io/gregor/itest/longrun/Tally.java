@@ -1,21 +1,31 @@
 package io.gregor.itest.longrun;
 
+import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** Shared: any thread. What the application of one client library sees. Its records are numbered from 0. */
-final class Tally {
+public final class Tally {
     private final String library;
     private final BitSet acknowledged = new BitSet();
     private final BitSet completed = new BitSet();
     private final BitSet read = new BitSet();
     private final List<String> errors = new ArrayList<>();
+    private final List<String> drops = new ArrayList<>();
+    private final List<Long> sentNs = new ArrayList<>();
+    private final List<Long> delaysNs = new ArrayList<>();
+    private final LongSupplier clockNs;
     private int reads;
     private int consumerRestarts;
 
-    Tally(String library) {
+    /** How many records, errors and dropped connections there were at some time. */
+    record Mark(int records, int errors, int drops) {}
+
+    Tally(String library, LongSupplier clockNs) {
+        this.clockNs = clockNs;
         this.library = library;
     }
 
@@ -28,6 +38,8 @@ final class Tally {
     synchronized void accept(String event) {
         String[] words = event.split(" ", 3);
         switch (words[0]) {
+            case "sent" -> sent();
+            case "dropped" -> dropped(event);
             case "acknowledged" -> acknowledged(Integer.parseInt(words[1]));
             case "failed" -> failed(Integer.parseInt(words[1]), words[2]);
             case "read" -> read(Integer.parseInt(words[1]));
@@ -36,17 +48,51 @@ final class Tally {
         }
     }
 
+    /** The application hands its next record to the producer. */
+    synchronized void sent() {
+        sentNs.add(clockNs.getAsLong());
+        delaysNs.add(0L);
+    }
+
+    private void noteDelay(int number) {
+        delaysNs.set(number, clockNs.getAsLong() - sentNs.get(number));
+    }
+
+    synchronized void dropped(String connection) {
+        drops.add(LocalTime.now() + " " + connection);
+    }
+
+    synchronized Mark mark() {
+        return new Mark(sentNs.size(), errors.size(), drops.size());
+    }
+
+    /** What happened since the mark, to the records below {@code end}, of which the topic has the stored ones. */
+    synchronized ClientReport since(Mark mark, int end, BitSet stored) {
+        return new ClientReport(
+                library,
+                acknowledged.get(mark.records(), end).cardinality(),
+                missingFrom(stored, end).cardinality(),
+                List.copyOf(errors.subList(mark.errors(), errors.size())),
+                List.copyOf(drops.subList(mark.drops(), drops.size())),
+                Duration.ofNanos(delaysNs.subList(mark.records(), end).stream().reduce(0L, Math::max)));
+    }
+
     synchronized void acknowledged(int number) {
+        noteDelay(number);
         completed.set(number);
         acknowledged.set(number);
     }
 
     synchronized void failed(int number, String error) {
+        noteDelay(number);
         completed.set(number);
         error("record=" + number + " " + error);
     }
 
     synchronized void read(int number) {
+        if (!read.get(number)) {
+            noteDelay(number);
+        }
         read.set(number);
         reads++;
     }

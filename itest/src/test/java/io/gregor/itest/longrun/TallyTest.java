@@ -4,10 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.BitSet;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TallyTest {
-    private final Tally tally = new Tally("client");
+    private long nowNs;
+    private final Tally tally = new Tally("client", () -> nowNs);
+
+    @BeforeEach
+    void sendTwoRecords() {
+        tally.sent();
+        tally.sent();
+    }
+
+    @Test
+    void measuresThePauseOfOneRecordWhileOthersFlow() {
+        Tally.Mark mark = tally.mark();
+        List.of("sent", "sent", "acknowledged 2", "acknowledged 3", "read 3").forEach(tally::accept);
+        nowNs = 700;
+        tally.accept("read 2");
+        nowNs = 900;
+        List.of("read 2", "read 0").forEach(tally::accept);
+
+        assertThat(tally.since(mark, 4, new BitSet()).longestPause()).hasNanos(700);
+    }
+
+    @Test
+    void reportsOnlyTheErrorsAndDropsAfterTheMark() {
+        List.of("error early", "dropped early").forEach(tally::accept);
+        Tally.Mark mark = tally.mark();
+        List.of("error late", "dropped late").forEach(tally::accept);
+
+        ClientReport report = tally.since(mark, 2, new BitSet());
+
+        assertThat(report.errors()).singleElement().asString().endsWith("error late");
+        assertThat(report.dropped()).singleElement().asString().endsWith("dropped late");
+    }
 
     @Test
     void countsFailedRecordsAndUnknownLinesAsErrors() {
