@@ -1,5 +1,5 @@
 // A producer and a group consumer of kafkajs with default settings. DefaultClients reads what they print.
-// usage: node kafkajs-clients.js BOOTSTRAP TOPIC [MECHANISM USER PASSWORD CA_FILE]    (runs until standard input ends)
+// usage: node kafkajs-clients.js BOOTSTRAP TOPIC PAUSE_MS [MECHANISM USER PASSWORD CA_FILE]    (runs until standard input ends)
 const { Console } = require('console')
 const { readFileSync } = require('fs')
 const { setTimeout: pause } = require('timers/promises')
@@ -17,7 +17,7 @@ function socketFactory(options) {
   return socket.prependOnceListener('end', onLoss).prependOnceListener('error', onLoss)
 }
 
-const [bootstrap, topic, mechanism, username, password, authority] = process.argv.slice(2)
+const [bootstrap, topic, pauseMs, mechanism, username, password, authority] = process.argv.slice(2)
 const security = mechanism && { ssl: { ca: readFileSync(authority) }, sasl: { mechanism, username, password } }
 const kafka = new Kafka({ brokers: bootstrap.split(','), socketFactory, ...security })
 
@@ -30,7 +30,7 @@ async function produce() {
       () => report('acknowledged', number),
       error => report('failed', number, error)
     )
-    await pause(20)
+    await pause(Number(pauseMs))
   }
 }
 

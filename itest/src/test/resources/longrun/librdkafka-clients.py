@@ -1,6 +1,6 @@
 """A producer and a group consumer of librdkafka with default settings. DefaultClients reads what they print.
 
-usage: python3 librdkafka-clients.py BOOTSTRAP TOPIC [MECHANISM USER PASSWORD CA_FILE]    (runs until standard input ends)
+usage: python3 librdkafka-clients.py BOOTSTRAP TOPIC PAUSE_MS [MECHANISM USER PASSWORD CA_FILE]    (runs until standard input ends)
 """
 import itertools
 import logging
@@ -25,7 +25,7 @@ class ConnectionLog(logging.Handler):
 
 
 logging.basicConfig(level=logging.DEBUG, handlers=[ConnectionLog()])
-bootstrap, topic, *login = sys.argv[1:]
+bootstrap, topic, pause_ms, *login = sys.argv[1:]
 settings = {"bootstrap.servers": bootstrap, "debug": "broker", "logger": logging.getLogger()}
 if login:
     settings["security.protocol"] = "SASL_SSL"
@@ -51,5 +51,5 @@ for number in itertools.count():
             print("error", record.error(), flush=True)
         else:
             print("read", int(record.key()), flush=True)
-    if select.select([sys.stdin], [], [], 0.02)[0]:
+    if select.select([sys.stdin], [], [], int(pause_ms) / 1000)[0]:
         break

@@ -44,7 +44,7 @@ public final class GregorProcess implements AutoCloseable {
     private static final String JVM_OPTION = "-D";
 
     /** A test's node lives for seconds, so it does without the optimising compiler, G1 and bytecode verification. */
-    private static final String SHORT_LIVED_JVM = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"
+    public static final String SHORT_LIVED_JVM = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"
             + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings";
 
     /** By default each of them has 50 partitions, which take longer to create than most tests run. */

@@ -34,7 +34,9 @@ public final class DefaultClients implements AutoCloseable {
     public static final List<String> LIBRARIES = List.of("java", "librdkafka", "kafkajs");
 
     private static final String PYTHON = System.getProperty("gregor.it.python", "python3");
-    private static final int RECORDS_OF_PROGRESS = 50;
+    private static final int PAUSE_MS = Integer.parseInt(
+            RunOptions.property("gregor.it.pause.ms", "20", "[1-9]\\d{0,2}", "a number from 1 to 999"));
+    private static final int RECORDS_OF_PROGRESS = 1000 / PAUSE_MS;
 
     private final String bootstrap;
     private final Path directory;
@@ -155,7 +157,7 @@ public final class DefaultClients implements AutoCloseable {
     private void produce(Tally tally) {
         Map<String, Object> settings = settings(Map.of("client.id", disconnects.clientId()));
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            for (int next = 0; pace.awaitTurn(20); next++) {
+            for (int next = 0; pace.awaitTurn(PAUSE_MS); next++) {
                 int number = next;
                 tally.sent();
                 producer.send(
@@ -174,7 +176,7 @@ public final class DefaultClients implements AutoCloseable {
     private void consume(Tally tally) {
         try (var consumer = consumer(Map.of("group.id", tally.library(), "client.id", disconnects.clientId()))) {
             consumer.subscribe(List.of(tally.library()));
-            while (pace.awaitTurn(20)) {
+            while (pace.awaitTurn(PAUSE_MS)) {
                 try {
                     consumer.poll(Duration.ofMillis(500)).forEach(record -> tally.read(Integer.parseInt(record.key())));
                 } catch (KafkaException error) {
@@ -203,7 +205,8 @@ public final class DefaultClients implements AutoCloseable {
         try (InputStream source = DefaultClients.class.getResourceAsStream("/longrun/" + name)) {
             Files.copy(source, script);
         }
-        List<String> command = new ArrayList<>(List.of(interpreter, script.toString(), bootstrap, tally.library()));
+        List<String> command = new ArrayList<>(
+                List.of(interpreter, script.toString(), bootstrap, tally.library(), String.valueOf(PAUSE_MS)));
         command.addAll(loginArguments);
         Process process =
                 new ProcessBuilder(command).redirectError(log.toFile()).start();

@@ -17,9 +17,11 @@ import java.util.List;
  * Owned by the test thread. A node of Apache Kafka, with the same cheap JVM as Gregor's test nodes. Its first process
  * lists the classes that it loads, and later ones start from an archive of them.
  */
-final class KafkaNode implements ClusterNode {
+public final class KafkaNode implements ClusterNode {
     private static final String LOG = "-Dorg.apache.logging.log4j.simplelog.";
-    private static final List<String> JVM = List.of(
+
+    /** The command and its options, without a class path. */
+    public static final List<String> JVM = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xms256m",
             "-Xmx512m",

@@ -4,7 +4,7 @@ package io.gregor.itest.longrun;
  * Shared: any thread. Tells producers how fast to write. The load is heavy only just before a kill, which leaves the
  * CPU to the node that starts.
  */
-final class Pace {
+public final class Pace {
     private boolean isBurst;
     private boolean isStopped;
 
@@ -13,13 +13,13 @@ final class Pace {
         notifyAll();
     }
 
-    synchronized void stop() {
+    public synchronized void stop() {
         isStopped = true;
         notifyAll();
     }
 
     /** Waits up to {@code pauseMs}, or a millisecond in a burst. Returns false if the producer should stop. */
-    synchronized boolean awaitTurn(long pauseMs) {
+    public synchronized boolean awaitTurn(long pauseMs) {
         try {
             wait(isBurst ? 1 : pauseMs);
         } catch (InterruptedException interrupted) {

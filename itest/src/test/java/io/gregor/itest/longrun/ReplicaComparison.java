@@ -10,11 +10,11 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /** Owned by the test thread. Compares the batches of all replicas, each time from where it stopped before. */
-final class ReplicaComparison {
+public final class ReplicaComparison {
     /** The checksum covers all of a batch that follows the leader epoch. */
-    record Batch(long baseOffset, long nextOffset, int leaderEpoch, long checksum) {}
+    public record Batch(long baseOffset, long nextOffset, int leaderEpoch, long checksum) {}
 
-    interface Replica {
+    public interface Replica {
         /** Returns at least one batch, from this offset on. */
         List<Batch> read(TopicPartition partition, long offset);
     }
@@ -22,12 +22,12 @@ final class ReplicaComparison {
     private final List<? extends Replica> replicas;
     private final Map<TopicPartition, Long> compared = new HashMap<>();
 
-    ReplicaComparison(List<? extends Replica> replicas) {
+    public ReplicaComparison(List<? extends Replica> replicas) {
         this.replicas = replicas;
     }
 
     /** Returns how many batches it compared. */
-    int assertSameUpTo(Map<TopicPartition, Long> highWatermarks) {
+    public int assertSameUpTo(Map<TopicPartition, Long> highWatermarks) {
         return highWatermarks.entrySet().stream()
                 .mapToInt(end -> assertSameUpTo(end.getKey(), end.getValue()))
                 .sum();

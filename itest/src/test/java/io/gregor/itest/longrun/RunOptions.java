@@ -30,10 +30,7 @@ public record RunOptions(int repetitions, long seed, Map<Integer, String> progra
                 .split(",");
         Map<Integer, String> programs = new LinkedHashMap<>();
         ids.forEach(id -> programs.put(id, names[ids.indexOf(id) % names.length]));
-        Path libs = Path.of(System.getProperty(KAFKA_LIBS, ""));
-        if (programs.containsValue("kafka") && !hasKafka(libs)) {
-            throw refused(KAFKA_LIBS, libs.toString(), "the directory that build/kafka-libs prints");
-        }
+        Path libs = programs.containsValue("kafka") ? requireKafkaLibs() : Path.of("");
         return new RunOptions(Integer.parseInt(repetitions), Long.parseLong(seed), programs, libs);
     }
 
@@ -41,12 +38,16 @@ public record RunOptions(int repetitions, long seed, Map<Integer, String> progra
         return programs.get(spec.id()).equals("kafka") ? new KafkaNode(spec, kafkaLibs) : new GregorNode(spec);
     }
 
-    private static boolean hasKafka(Path libs) {
+    public static Path requireKafkaLibs() {
+        Path libs = Path.of(System.getProperty(KAFKA_LIBS, ""));
         String[] jars = libs.toFile().list((folder, name) -> name.startsWith("kafka_"));
-        return jars != null && jars.length > 0;
+        if (jars == null || jars.length == 0) {
+            throw refused(KAFKA_LIBS, libs.toString(), "the directory that build/kafka-libs prints");
+        }
+        return libs;
     }
 
-    static String property(String key, String byDefault, String pattern, String expected) {
+    public static String property(String key, String byDefault, String pattern, String expected) {
         String value = System.getProperty(key, byDefault);
         if (!value.matches(pattern)) {
             throw refused(key, value, expected);
