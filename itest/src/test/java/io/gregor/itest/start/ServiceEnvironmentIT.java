@@ -110,6 +110,16 @@ class ServiceEnvironmentIT {
     }
 
     @Test
+    void checkAppliesTheRulesOfTheSecurityBundles() throws Exception {
+        Result result = run(
+                "gregor check --home unused --override listener.security.protocol.map=CONTROLLER:SASL_SSL,PLAINTEXT:PLAINTEXT");
+
+        assertThat(result.status()).isOne();
+        assertThat(result.output())
+                .containsIgnoringWhitespaces("there is no key store", "there is no JAAS configuration");
+    }
+
+    @Test
     void theFrameworksCommandsHaveHelp() throws Exception {
         assertThat(run(shell + " felix:stop 0 --help").output()).startsWith("felix:stop");
     }

@@ -26,6 +26,16 @@ public final class DiskAccess {
 
     private DiskAccess() {}
 
+    /** Checks, without writing, that this user may write into the directory or create it. */
+    public static void requireWritePermission(Path directory) {
+        Path parent = directory.getParent();
+        if (parent != null && !Files.exists(directory)) {
+            requireWritePermission(parent);
+        } else if (!Files.isWritable(directory)) {
+            throw denied(directory);
+        }
+    }
+
     /** Creates the directory if it is missing, and writes a temporary file into it. */
     public static void requireWritable(Path directory) {
         try {

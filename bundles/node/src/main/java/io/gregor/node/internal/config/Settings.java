@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
@@ -147,18 +148,29 @@ public final class Settings {
         return new Settings(file, assignments, values, origins, found);
     }
 
+    /** Returns the settings as if these keys had not been typed, with no variable resolved. */
+    public Settings without(Predicate<String> isLeftOut) {
+        Map<String, String> kept = new HashMap<>(values);
+        Map<String, String> keptOrigins = new HashMap<>(origins);
+        kept.keySet().removeIf(isLeftOut);
+        keptOrigins.keySet().removeIf(isLeftOut);
+        List<Assignment> lines =
+                assignments.stream().filter(one -> !isLeftOut.test(one.key())).toList();
+        return new Settings(file, lines, kept, keptOrigins, Map.of());
+    }
+
     /** The file that was read. */
     public Path file() {
         return file;
     }
 
     /** Returns the effective value of each key. */
-    Map<String, String> values() {
+    public Map<String, String> values() {
         return resolved;
     }
 
     /** Returns the typed values that no config provider has replaced. */
-    Map<String, String> literals() {
+    public Map<String, String> literals() {
         Map<String, String> literals = new TreeMap<>(values);
         literals.keySet().removeAll(provided.keySet());
         return literals;
@@ -206,7 +218,7 @@ public final class Settings {
     }
 
     /** Returns everything that was typed, in order. */
-    List<Assignment> assignments() {
+    public List<Assignment> assignments() {
         return assignments;
     }
 
@@ -226,7 +238,7 @@ public final class Settings {
     }
 
     /** Returns the synonym that is in effect, or the key itself if none is set. */
-    String effectiveKey(String key) {
+    public String effectiveKey(String key) {
         return Synonyms.of(key).stream().filter(this::isSet).findFirst().orElse(key);
     }
 
@@ -247,7 +259,7 @@ public final class Settings {
     }
 
     /** Returns one line about a key that is set, in the form of a refusal. */
-    String describe(String key, String claim) {
+    public String describe(String key, String claim) {
         return describe(key, "", claim);
     }
 

@@ -66,27 +66,57 @@ public final class LogDirectories {
         }
     }
 
+    /** Verifies as {@link #open} does, but only reads. Returns the cluster id; empty if a start would format. */
+    public static Optional<String> inspect(NodeConfig config, Settings settings) {
+        LogDirectories found = new LogDirectories(config, settings);
+        found.readAll();
+        if (found.isFirstStart()) {
+            found.directories.forEach(DiskAccess::requireWritePermission);
+            return Optional.empty();
+        }
+        found.verifyAll();
+        found.attemptFormatted(DiskAccess::requireWritePermission);
+        return Optional.of(found.clusterId());
+    }
+
     private NodeIdentity verified() {
-        directories.forEach(directory -> attempt(directory, this::read));
-        refuseForeign();
-        AutoFormat format = new AutoFormat(config);
-        if (remembered == null && unformatted.equals(directories) && format.isAlone()) {
-            format.run();
+        readAll();
+        if (isFirstStart()) {
+            new AutoFormat(config).run();
             unformatted.clear();
             directories.forEach(this::read);
         }
+        verifyAll();
+        attemptFormatted(DiskAccess::requireWritable);
+        NodeIdentity identity = identity(withDirectoryIds(ensemble()));
+        remember(identity);
+        return identity;
+    }
+
+    private void readAll() {
+        directories.forEach(directory -> attempt(directory, this::read));
+        refuseForeign();
+    }
+
+    private boolean isFirstStart() {
+        return remembered == null && unformatted.equals(directories) && new AutoFormat(config).isAlone();
+    }
+
+    private void verifyAll() {
         if (!unformatted.isEmpty()) {
             throw refusals.unformatted(unformatted, clusterId());
         }
         verify(ensemble());
         refuseStrayMetadata(ensemble());
-        if (remembered != null && !DirectoryContent.hasMetadata(config.metadataLogDir()) && format.isAlone()) {
+        if (remembered != null
+                && !DirectoryContent.hasMetadata(config.metadataLogDir())
+                && new AutoFormat(config).isAlone()) {
             throw refusals.lostMetadata(clusterId());
         }
-        List.copyOf(formatted.keySet()).forEach(directory -> attempt(Path.of(directory), DiskAccess::requireWritable));
-        NodeIdentity identity = identity(withDirectoryIds(ensemble()));
-        remember(identity);
-        return identity;
+    }
+
+    private void attemptFormatted(Consumer<Path> step) {
+        List.copyOf(formatted.keySet()).forEach(directory -> attempt(Path.of(directory), step));
     }
 
     /** As in Kafka, a directory that fails goes offline, unless it is the metadata directory or a broker's last one. */
