@@ -51,6 +51,7 @@ public final class SharedCluster {
             "remote.log.storage.system.enable=true",
             "auto.leader.rebalance.enable=false",
             "auto.create.topics.enable=false",
+            "gregor.cluster.secret=secret-of-the-shared-cluster",
             "metadata.max.idle.interval.ms=0",
             "log.cleaner.backoff.ms=500",
             "log.cleaner.dedupe.buffer.size=4194304",

@@ -30,6 +30,7 @@ class FailuresEndTheNodeIT {
             "io.gregor.security-tls",
             "io.gregor.quotas",
             "io.gregor.telemetry",
+            "io.gregor.cluster",
             "org.apache.felix.fileinstall");
 
     @TempDir

@@ -3,6 +3,8 @@ package io.gregor.internal.node;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.types.Password;
 
 /**
  * Gregor's own keys in {@code server.properties}; {@link NodeConfig#values} has their values. Immutable. Any thread may
@@ -51,7 +53,27 @@ public final class GregorConfigs {
     /** Default of {@link #SSL_STORE_CHECK_INTERVAL_MS_CONFIG}. */
     public static final long SSL_STORE_CHECK_INTERVAL_MS_DEFAULT = 1_000;
 
+    /** What a node must prove to know before another node installs code for it. It is never dynamic. */
+    public static final String CLUSTER_SECRET_CONFIG = "gregor.cluster.secret";
+
+    private static final int SHORTEST_SECRET = 16;
+
     private static final ConfigDef DEFINITION = new ConfigDef()
+            .define(
+                    CLUSTER_SECRET_CONFIG,
+                    ConfigDef.Type.PASSWORD,
+                    null,
+                    ConfigDef.LambdaValidator.with(
+                            (key, value) -> {
+                                if (value instanceof Password secret
+                                        && secret.value().length() < SHORTEST_SECRET) {
+                                    throw new ConfigException(key, value, "is too short");
+                                }
+                            },
+                            () -> "random text of at least " + SHORTEST_SECRET
+                                    + " characters, such as the output of openssl rand -hex 32"),
+                    ConfigDef.Importance.MEDIUM,
+                    "The same on all nodes. Without it, a node installs no code that another node sends.")
             .define(
                     LISTENER_DRAIN_TIMEOUT_MS_CONFIG,
                     ConfigDef.Type.LONG,

@@ -6,6 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
+import org.apache.kafka.server.config.QuotaConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which settings are secret, for all code that shows or logs settings. A known key is secret if its type is
@@ -27,6 +29,20 @@ public final class SecretKeys {
 
     /** Whether the value of this key must be hidden. */
     public static boolean isSecret(String key) {
+        ConfigDef.ConfigKey known = definition(key);
+        return known == null
+                ? SOUNDS_SECRET.matcher(key.toLowerCase(Locale.ROOT)).find()
+                : known.type == ConfigDef.Type.PASSWORD;
+    }
+
+    /** Whether Kafka or Gregor defines this key, and not as a secret. */
+    public static boolean isKnownAsPublic(String key) {
+        return !isSecret(key)
+                && (definition(key) != null
+                        || QuotaConfig.brokerQuotaConfigs().names().contains(key));
+    }
+
+    private static ConfigDef.@Nullable ConfigKey definition(String key) {
         ConfigDef.ConfigKey known = KNOWN.get(key);
         Matcher ofListener = OF_LISTENER.matcher(key);
         if (known == null && ofListener.matches()) {
@@ -37,8 +53,6 @@ public final class SecretKeys {
                 known = KNOWN.get(ofMechanism.group(1));
             }
         }
-        return known == null
-                ? SOUNDS_SECRET.matcher(key.toLowerCase(Locale.ROOT)).find()
-                : known.type == ConfigDef.Type.PASSWORD;
+        return known;
     }
 }

@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.handler;
 
 import io.gregor.dispatch.internal.request.NewApiKeys;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.ServedApis;
 import java.util.Arrays;
 import java.util.Collection;
@@ -26,20 +27,22 @@ public final class ApiTable {
     ApiTable(Collection<ServedApi> apis) {
         all = apis.stream().sorted(Comparator.comparingInt(ServedApi::key)).toArray(ServedApi[]::new);
         newApis =
-                Arrays.stream(all).filter(api -> api.key() >= NewApiKeys.FIRST).toArray(ServedApi[]::new);
+                Arrays.stream(all).filter(api -> NewApiKeys.contains(api.key())).toArray(ServedApi[]::new);
         newKeys = new short[newApis.length];
         for (int i = 0; i < newApis.length; i++) {
             newKeys[i] = newApis[i].key();
         }
         ApiVersionCollection advertised = new ApiVersionCollection();
         for (ServedApi api : all) {
-            if (api.key() < NewApiKeys.FIRST) {
+            if (!NewApiKeys.contains(api.key())) {
                 kafkaApis[api.key()] = api;
             }
-            advertised.add(new ApiVersion()
-                    .setApiKey(api.key())
-                    .setMinVersion(api.advertisedMinVersion())
-                    .setMaxVersion(api.maxVersion()));
+            if (api.key() != Peers.API_KEY) {
+                advertised.add(new ApiVersion()
+                        .setApiKey(api.key())
+                        .setMinVersion(api.advertisedMinVersion())
+                        .setMaxVersion(api.maxVersion()));
+            }
         }
         snapshot = new ServedApis.Snapshot(advertised);
     }
@@ -49,7 +52,7 @@ public final class ApiTable {
         if (key < 0) {
             return null;
         }
-        if (key < NewApiKeys.FIRST) {
+        if (!NewApiKeys.contains(key)) {
             return key < KAFKA_KEYS ? kafkaApis[key] : null;
         }
         int at = Arrays.binarySearch(newKeys, key);

@@ -72,7 +72,7 @@ public final class ApiTableBuilder {
 
     private ServedApi api(short key, BoundHandler handler, int others) {
         FilterChain chain = filters.chain(key);
-        if (key >= NewApiKeys.FIRST) {
+        if (NewApiKeys.contains(key)) {
             short min = handler.version("api.min.version");
             return new ServedApi(
                     key, null, min, handler.version("api.max.version"), min, handler, null, null, chain, others);

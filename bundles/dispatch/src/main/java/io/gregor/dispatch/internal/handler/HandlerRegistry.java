@@ -3,6 +3,7 @@ package io.gregor.dispatch.internal.handler;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.api.RequestHandler;
 import io.gregor.dispatch.internal.request.NewApiKeys;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.ServedApis;
 import io.gregor.internal.node.GregorConfigs;
 import java.time.Duration;
@@ -23,6 +24,9 @@ public final class HandlerRegistry implements ServedApis {
 
     /** Shorter than SCR's lock timeout for a component that is being changed. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(4);
+
+    /** No other bundle may take the calls between nodes, which are needed to take a bad plugin back. */
+    private static final String CLUSTER_BUNDLE = "io.gregor.cluster";
 
     private final HandlerBundles bundles;
     private final ApiTableBuilder tables;
@@ -221,8 +225,11 @@ public final class HandlerRegistry implements ServedApis {
             LOGGER.warn("handler without the service property api.key serves nothing: handler={}", handler.name());
         }
         handler.keys().removeIf(key -> {
-            boolean unknown =
-                    key < NewApiKeys.FIRST && tables.versions().of(key).isEmpty();
+            boolean isCall =
+                    key == Peers.API_KEY && handler.bundle().symbolicName().equals(CLUSTER_BUNDLE);
+            boolean unknown = key < NewApiKeys.FIRST
+                    && !isCall
+                    && tables.versions().of(key).isEmpty();
             if (unknown) {
                 LOGGER.warn(
                         "API key is not served, this listener type does not support it: apiKey={} listeners={} handler={}",

@@ -25,7 +25,7 @@ public final class StatsSlots {
     /** The slot of a request. */
     int of(DispatchedRequest request) {
         short key = request.apiKey();
-        if (key >= NewApiKeys.FIRST) {
+        if (NewApiKeys.contains(key)) {
             return ofNewKey(key);
         }
         AbstractRequest body = request.parsedBody();

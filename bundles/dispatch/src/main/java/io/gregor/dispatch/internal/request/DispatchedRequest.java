@@ -172,7 +172,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
     }
 
     boolean isKafkaApi() {
-        return apiKey < NewApiKeys.FIRST;
+        return !NewApiKeys.contains(apiKey);
     }
 
     @Override

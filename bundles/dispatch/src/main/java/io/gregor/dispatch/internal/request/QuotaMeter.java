@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.request;
 
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.quota.ClientQuotas;
 import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,7 @@ public final class QuotaMeter {
 
     QuotaMeter(boolean isController, Time time) {
         this.time = time;
+        exempt.set(Peers.API_KEY);
         for (ApiKeys api : EXEMPT) {
             exempt.set(api.id);
         }

@@ -11,7 +11,9 @@ import io.gregor.dispatch.internal.RoleDispatcher;
 import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.thread.HandlerParker;
 import io.gregor.dispatch.internal.thread.RequestChannel;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.ServedApis;
+import io.gregor.testing.FakeBundle;
 import io.gregor.testing.FakeReference;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,15 @@ class HandlerRegistryTest {
     void keysOfOtherListenersAndUnknownOnesAreNotServed() {
         services.add(NOTHING, 0, 52, 999, 7, -5, 3);
         assertThat(services.registry.table().all()).extracting(ServedApi::key).containsExactly((short) 3);
+    }
+
+    @Test
+    void onlyTheClusterBundleServesCallsBetweenNodesAndTheirKeyIsNotAdvertised() {
+        services.add(new FakeBundle(7, "io.gregor.cluster"), NOTHING, 0, Peers.API_KEY);
+        services.add(new FakeBundle(8, "io.example"), NOTHING, 10, Peers.API_KEY);
+
+        assertThat(server(Peers.API_KEY)).isEqualTo("handler-1");
+        assertThat(services.registry.table().snapshot().apis()).isEmpty();
     }
 
     @Test

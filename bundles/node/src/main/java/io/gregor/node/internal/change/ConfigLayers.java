@@ -1,6 +1,7 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.node.internal.config.ClusterSecretRule;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.KnownKeys;
@@ -83,6 +84,7 @@ final class ConfigLayers {
         Settings resolved = typed;
         try {
             resolved = typed.provided();
+            ClusterSecretRule.check(resolved, stored.keys(), start);
             return ConfigParser.readAgain(resolved, start.home());
         } catch (InvalidSettingsException refused) {
             throw new InvalidSettingsException(resolved.secrets().hiddenIn(String.valueOf(refused.getMessage())));

@@ -1,0 +1,114 @@
+package io.gregor.cluster.internal.call;
+
+import io.gregor.api.Request;
+import io.gregor.internal.cluster.PeerException;
+import io.gregor.internal.cluster.PeerException.Kind;
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.node.NodeIdentity;
+import java.nio.BufferUnderflowException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the calls that reach this node and runs their operations. Shared: any thread. */
+public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations operations, Executor threads) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(CallReceiver.class);
+
+    /** Takes a call from the network. Other listeners than those between nodes treat the API key as unknown. */
+    public void receive(Request request, Authorization authorization) {
+        RequestContext who = request.context();
+        if (!who.fromPrivilegedListener) {
+            request.closeConnection();
+            return;
+        }
+        if (!authorization.isAllowed(who, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
+            fail(
+                    request,
+                    new PeerException(
+                            Kind.REFUSED,
+                            self.nodeId(),
+                            "principal=" + who.principal
+                                    + " lacks CLUSTER_ACTION on the cluster: add the ACL, or add the principal to super.users"));
+            return;
+        }
+        Call call;
+        try {
+            call = Call.parse(request.bodyBytes());
+        } catch (BufferUnderflowException malformed) {
+            LOGGER.debug("connection is closed, its call is cut short: connection={}", who.connectionId);
+            request.closeConnection();
+            return;
+        }
+        request.releaseBody();
+        var unused = start(call, false).thenApply(Reply::done).whenComplete((reply, fault) -> {
+            if (fault == null) {
+                request.respondBytes(reply);
+            } else {
+                fail(
+                        request,
+                        Errors.maybeUnwrapException(fault) instanceof PeerException known ? known : failed(fault));
+            }
+        });
+    }
+
+    /** Runs a call on a thread of its own. A call of this node itself needs no secret. */
+    CompletableFuture<byte[]> start(Call call, boolean isLocal) {
+        return CompletableFuture.completedFuture(call).thenComposeAsync(taken -> run(taken, isLocal), threads);
+    }
+
+    private CompletableFuture<byte[]> run(Call call, boolean isLocal) {
+        if (call.targetId() != self.nodeId() || !call.clusterId().equals(self.clusterId())) {
+            throw new PeerException(
+                    Kind.REFUSED,
+                    call.targetId(),
+                    "its address belongs to node.id=" + self.nodeId() + " of cluster.id=" + self.clusterId()
+                            + ": check advertised.listeners");
+        }
+        if (call.operation().equals(Call.NONCE)) {
+            return CompletableFuture.completedFuture(Utils.utf8(secret.issueNonce()));
+        }
+        Operations.Lease lease = operations
+                .find(call.operation())
+                .orElseThrow(() -> new PeerException(
+                        Kind.UNSUPPORTED,
+                        self.nodeId(),
+                        "operation=" + call.operation()
+                                + " is not offered: the node starts, stops or runs another release"));
+        return CompletableFuture.completedFuture(lease.operation())
+                .thenCompose(operation -> {
+                    if (!isLocal && operation.needsSecret(call.operation())) {
+                        secret.check(call);
+                    }
+                    return invoke(operation, call);
+                })
+                .whenComplete((result, fault) -> lease.release().run());
+    }
+
+    /** Whatever the operation throws counts as its failure, even the refusal of a call that it has made itself. */
+    private CompletableFuture<byte[]> invoke(PeerOperation operation, Call call) {
+        return CompletableFuture.completedFuture(Utils.toArray(call.payload()))
+                .thenCompose(payload -> operation.run(call.operation(), call.callerId(), payload))
+                .exceptionallyCompose(fault -> {
+                    LOGGER.debug("operation failed: operation={} caller={}", call.operation(), call.callerId(), fault);
+                    return CompletableFuture.failedFuture(failed(fault));
+                });
+    }
+
+    private PeerException failed(Throwable fault) {
+        return new PeerException(Kind.FAILED, self.nodeId(), Reply.reason(fault));
+    }
+
+    private static void fail(Request request, PeerException fault) {
+        Errors counted = fault.kind() == Kind.REFUSED ? Errors.CLUSTER_AUTHORIZATION_FAILED : Errors.INVALID_REQUEST;
+        request.respondBytes(Reply.failed(fault), Map.of(counted, 1));
+    }
+}

@@ -1,0 +1,77 @@
+package io.gregor.cluster.internal.call;
+
+import io.gregor.internal.cluster.PeerException;
+import io.gregor.internal.cluster.PeerException.Kind;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
+
+/** Makes each call on a thread and a connection of its own, so that no call waits for another. Shared: any thread. */
+public record CallSender(CallReceiver local, Connector connector) {
+    /** Connects to other nodes. Shared: any thread. */
+    public interface Connector {
+        /** Returns a connection that gives up after this time. */
+        Link open(int nodeId, Duration timeout) throws IOException;
+    }
+
+    /** A connection to a node. Owned by the thread of the call. */
+    public interface Link extends AutoCloseable {
+        /** Sends the two parts of a request's body, and waits for the body of the response. */
+        ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException;
+
+        @Override
+        void close();
+    }
+
+    /** See {@code Peers.call} and {@code Peers.callWithSecret}. */
+    public CompletableFuture<byte[]> send(
+            int nodeId, String operation, byte[] payload, Duration timeout, boolean withSecret) {
+        Call call = Call.of(local.self(), nodeId, operation, payload);
+        CompletableFuture<byte[]> running = nodeId == call.callerId()
+                ? local.start(call, true)
+                : CompletableFuture.completedFuture(call)
+                        .thenApplyAsync(taken -> exchange(taken, timeout, withSecret), local.threads());
+        CompletableFuture<byte[]> outcome = new CompletableFuture<>();
+        var unused = running.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((result, fault) -> {
+                    if (fault == null) {
+                        outcome.complete(result);
+                    } else if (Errors.maybeUnwrapException(fault) instanceof PeerException known) {
+                        outcome.completeExceptionally(known);
+                    } else {
+                        String reason = fault instanceof TimeoutException ? late(timeout) : Reply.reason(fault);
+                        outcome.completeExceptionally(new PeerException(Kind.UNREACHABLE, nodeId, reason));
+                    }
+                });
+        return outcome;
+    }
+
+    static String late(Duration timeout) {
+        return "no response within " + timeout.toMillis() + " ms";
+    }
+
+    private byte[] exchange(Call call, Duration timeout, boolean withSecret) {
+        if (withSecret) {
+            local.secret().require();
+        }
+        try (Link link = connector.open(call.targetId(), timeout)) {
+            if (!withSecret) {
+                return exchange(link, call);
+            }
+            byte[] nonce = exchange(link, Call.of(local.self(), call.targetId(), Call.NONCE, new byte[0]));
+            return exchange(link, local.secret().prove(call, Utils.utf8(nonce)));
+        } catch (IOException fault) {
+            throw new CompletionException(fault);
+        }
+    }
+
+    private static byte[] exchange(Link link, Call call) throws IOException {
+        return Reply.result(call.targetId(), link.exchange(call.head(), call.payload()));
+    }
+}

@@ -1,0 +1,151 @@
+package io.gregor.cluster.internal.call;
+
+import io.gregor.internal.cluster.Peers;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ByteBufferSend;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.ChannelState;
+import org.apache.kafka.common.network.NetworkSend;
+import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.requests.ResponseHeader;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Timer;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.LogContext;
+import org.slf4j.Logger;
+import org.slf4j.helpers.NOPLogger;
+
+/**
+ * A blocking connection on Kafka's selector, which does TLS and SASL. Kafka's network client cannot send an API key
+ * that it does not know. It logs nothing, because the caller reports failures. Owned by the thread of the call.
+ */
+public final class SelectorLink implements CallSender.Link {
+    private static final String NAME = "gregor-call";
+    private static final int MAX_RESPONSE_BYTES = 100 << 20;
+    private static final short REQUEST_HEADER_VERSION = 2;
+    private static final short RESPONSE_HEADER_VERSION = 1;
+    private static final LogContext SILENT = new LogContext() {
+        @Override
+        public Logger logger(Class<?> type) {
+            return NOPLogger.NOP_LOGGER;
+        }
+    };
+
+    private final Endpoint target;
+    private final Timer timer;
+    private final Metrics metrics = new Metrics();
+    private final Selector selector;
+    private boolean isConnected;
+
+    /** Does not connect yet. */
+    public SelectorLink(Endpoint target, Function<LogContext, ChannelBuilder> channels, Duration timeout) {
+        this.target = target;
+        this.timer = Time.SYSTEM.timer(timeout);
+        this.selector = new Selector(
+                MAX_RESPONSE_BYTES,
+                Selector.NO_IDLE_TIMEOUT_MS,
+                metrics,
+                Time.SYSTEM,
+                NAME,
+                Map.of(),
+                false,
+                channels.apply(SILENT),
+                SILENT);
+    }
+
+    @Override
+    public ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException {
+        if (!isConnected) {
+            connect();
+        }
+        RequestHeaderData fields =
+                new RequestHeaderData().setRequestApiKey(Peers.API_KEY).setClientId(NAME);
+        ByteBuffer header =
+                MessageUtil.toByteBufferAccessor(fields, REQUEST_HEADER_VERSION).buffer();
+        int sizeBytes = header.remaining() + head.remaining() + payload.remaining();
+        ByteBuffer size = ByteBuffer.allocate(Integer.BYTES).putInt(0, sizeBytes);
+        selector.send(new NetworkSend(NAME, new ByteBufferSend(size, header, head, payload)));
+        do {
+            poll();
+        } while (selector.completedReceives().isEmpty()
+                && selector.disconnected().isEmpty());
+        if (selector.completedReceives().isEmpty()) {
+            throw new IOException(
+                    address() + " closed the connection: check that the node runs, that listener=" + target.listener()
+                            + " is its listener for other nodes, and that its socket.request.max.bytes is at least "
+                            + sizeBytes);
+        }
+        ByteBuffer response = selector.completedReceives().iterator().next().payload();
+        ResponseHeader.parse(response, RESPONSE_HEADER_VERSION);
+        return response;
+    }
+
+    /** Tries each address of the host, as Kafka's clients do. */
+    private void connect() throws IOException {
+        IOException failure = new IOException("cannot connect to " + address());
+        for (InetAddress host : InetAddress.getAllByName(target.host())) {
+            try {
+                selector.connect(
+                        NAME,
+                        new InetSocketAddress(host, target.port()),
+                        Selectable.USE_DEFAULT_BUFFER_SIZE,
+                        Selectable.USE_DEFAULT_BUFFER_SIZE);
+            } catch (IOException unusable) {
+                failure.addSuppressed(unusable);
+                continue;
+            }
+            if (awaitReady()) {
+                isConnected = true;
+                return;
+            }
+        }
+        throw failure;
+    }
+
+    private boolean awaitReady() throws IOException {
+        do {
+            poll();
+            ChannelState closed = selector.disconnected().get(NAME);
+            if (closed != null && closed.exception() != null) {
+                throw new IOException("cannot authenticate to " + address() + ": "
+                        + closed.exception().getMessage());
+            }
+            if (closed != null) {
+                return false;
+            }
+        } while (!selector.isChannelReady(NAME) || !selector.channel(NAME).isConnected());
+        return true;
+    }
+
+    private void poll() throws IOException {
+        timer.update();
+        if (timer.isExpired()) {
+            throw new IOException(CallSender.late(Duration.ofMillis(timer.timeoutMs())));
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new IOException("the calling node stops");
+        }
+        selector.poll(timer.remainingMs());
+    }
+
+    private String address() {
+        return Utils.formatAddress(target.host(), target.port());
+    }
+
+    @Override
+    public void close() {
+        Utils.closeQuietly(selector, NAME);
+        metrics.close();
+    }
+}

@@ -1,0 +1,41 @@
+package io.gregor.cluster.internal.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.change.LiveConfig.Scope;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ReportJsonTest {
+    @Test
+    void keepsKnownSettingsAndPluginVersions() {
+        List<JournalEntry> journal = List.of(
+                entry("listener.name.a.max.connections", "1000", true),
+                entry("leader.replication.throttled.rate", "1000", true),
+                entry("plugin io.example", "1.0.0", false));
+
+        assertThat(ReportJson.journal(ReportJson.ofJournal(journal))).isEqualTo(journal);
+    }
+
+    @Test
+    void hidesTheValuesOfPluginKeysInTheResultToo() {
+        byte[] json = ReportJson.ofJournal(List.of(entry("masking.salt", "pepper", true)));
+
+        assertThat(ReportJson.journal(json)).containsExactly(entry("masking.salt", "[hidden]", true));
+    }
+
+    private static JournalEntry entry(String key, String value, boolean isOfSettings) {
+        return new JournalEntry(
+                7,
+                8,
+                "jane",
+                "shell",
+                Scope.NODE,
+                Map.of(key, value),
+                Map.of(key, value),
+                "refused: " + key + "=" + value,
+                isOfSettings);
+    }
+}
