@@ -1,5 +1,6 @@
 package io.gregor.itest;
 
+import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
@@ -40,6 +41,9 @@ class ClusterIT {
 
     @Nested
     class TransactionFailover extends TransactionFailoverCases {}
+
+    @Nested
+    class AllNodes extends AllNodesCases {}
 
     @AfterAll
     static void stop() {

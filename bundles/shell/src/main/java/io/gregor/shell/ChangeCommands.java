@@ -1,16 +1,22 @@
 package io.gregor.shell;
 
+import io.gregor.internal.cluster.ClusterView;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.JournalText;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.Table;
-import java.util.List;
+import io.gregor.shell.internal.cluster.ClusterJournalText;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands that list, show and undo the changes in the journal. Shared: any thread. */
 @Component(service = ChangeCommands.class, immediate = true)
@@ -23,8 +29,12 @@ public final class ChangeCommands {
     private static final Syntax SHOW = Syntax.of(ChangeCommands.class, "change", "show");
     private static final Syntax UNDO = Syntax.of(ChangeCommands.class, "change", "undo");
     private static final long LAST = -1;
+    private static final Pattern OF_NODE = Pattern.compile("(\\d{1,18})@(\\d{1,9})");
 
     private final ChangeSubmitter changes;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ClusterView cluster;
 
     /** Called by Declarative Services. */
     @Activate
@@ -32,17 +42,27 @@ public final class ChangeCommands {
         this.changes = changes;
     }
 
-    @Descriptor("changes of settings and of plugins, newest first: who, when, from which source, with which result")
-    @Arguments(Table.FILTERS)
+    @Descriptor("changes of settings and plugins on all nodes, newest first: who, when, source, result")
+    @Arguments({Table.FILTERS, "[--local]: only the journal of this node"})
     public String list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
-        return new JournalText(changes.journal()).list(filters);
+        ParsedArguments words = LIST.read(typed);
+        ClusterView view = cluster;
+        return view == null || view.isAlone() || words.has("--local")
+                ? new JournalText(changes.journal()).list(words.from(0))
+                : new ClusterJournalText(view.journals().join()).list(words.from(0));
     }
 
     @Descriptor("one change, with the stored values, or the plugin's versions, before and after")
-    @Arguments("CHANGE: its number in change:list")
-    public String show(CommandSession session, String... words) {
-        return new JournalText(changes.journal()).details(SHOW.read(words).positive(0));
+    @Arguments("CHANGE: its number in change:list; 7@2 is change 7 of node 2")
+    public String show(CommandSession session, String... typed) {
+        ParsedArguments words = SHOW.read(typed);
+        Matcher ofNode = OF_NODE.matcher(words.word(0));
+        if (ofNode.matches()) {
+            return new ClusterJournalText(
+                            NodeCommands.present(cluster).journals().join())
+                    .details(Long.parseLong(ofNode.group(1)), Integer.parseInt(ofNode.group(2)));
+        }
+        return new JournalText(changes.journal()).details(words.positive(0));
     }
 
     @Descriptor("undoes a change: restores the previous stored values of its keys")
@@ -52,6 +72,12 @@ public final class ChangeCommands {
     })
     public String undo(CommandSession session, String... typed) {
         ParsedArguments words = UNDO.read(typed);
+        Matcher ofNode = OF_NODE.matcher(words.find(0).orElse(""));
+        if (ofNode.matches()) {
+            throw new IllegalArgumentException(
+                    "change=" + ofNode.group() + " is undone where it was made: run change:undo " + ofNode.group(1)
+                            + " on node " + ofNode.group(2));
+        }
         long number = words.find(0).isPresent() ? words.positive(0) : LAST;
         return changes.undo(session, number, words.has("--dry-run"));
     }

@@ -1,16 +1,22 @@
 package io.gregor.shell;
 
+import io.gregor.internal.cluster.ClusterView;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.DurationText;
+import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.cluster.NodeText;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.raft.LeaderAndEpoch;
@@ -23,10 +29,15 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about the node as a whole. Shared: any thread. */
+/** Commands about this node as a whole and about the nodes of its cluster. Shared: any thread. */
 @Component(service = NodeCommands.class, immediate = true)
-@ShellScope(scope = "node", function = "show", example = "node:show")
+@ShellScope(
+        scope = "node",
+        function = {"show", "list"},
+        example = {"node:show", "node:list roles~broker"})
 public final class NodeCommands {
+    private static final Syntax LIST = Syntax.of(NodeCommands.class, "node", "list");
+
     private final NodeConfig config;
     private final NodeIdentity identity;
     private final String version;
@@ -36,6 +47,9 @@ public final class NodeCommands {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable RaftManager<?> raft;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ClusterView cluster;
 
     /** Called by Declarative Services. */
     @Activate
@@ -64,6 +78,25 @@ public final class NodeCommands {
         line(out, "process", process.getPid() + ", Java " + process.getSpecVersion());
         line(out, "version", version);
         return out.toString().stripTrailing();
+    }
+
+    @Descriptor("the nodes of the cluster: roles, software, version, state")
+    @Arguments(Table.FILTERS)
+    public String list(String... typed) {
+        List<String> filters = LIST.read(typed).from(0);
+        RaftManager<?> manager = raft;
+        OptionalInt active = manager == null
+                ? OptionalInt.empty()
+                : manager.client().leaderAndEpoch().leaderId();
+        return NodeText.list(present(cluster).statuses().join(), active, filters);
+    }
+
+    static ClusterView present(@Nullable ClusterView view) {
+        if (view == null) {
+            throw new IllegalArgumentException(
+                    "other nodes cannot be asked: this node is not ready, see node:show, or bundle=io.gregor.cluster is stopped");
+        }
+        return view;
     }
 
     private String roles() {

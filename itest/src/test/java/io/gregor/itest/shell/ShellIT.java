@@ -143,6 +143,7 @@ class ShellIT {
                 "listener:set",
                 "log-dir:list",
                 "log:level",
+                "node:list",
                 "node:show",
                 "processor:list",
                 "processors:set",

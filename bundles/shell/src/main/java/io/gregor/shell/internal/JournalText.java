@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Formats the journal of changes. Immutable.
@@ -26,15 +27,25 @@ public record JournalText(List<JournalEntry> entries) {
     public String list(List<String> filters) {
         Table table = new Table("CHANGE", "WHEN", "WHO", "SOURCE", "SCOPE", "KEYS", "RESULT");
         for (JournalEntry entry : entries) {
-            table.add(
-                    entry.number(),
-                    WHEN.format(Instant.ofEpochMilli(entry.timeMs())),
-                    entry.who(),
-                    entry.source(),
-                    scope(entry),
-                    String.join(" ", keys(entry)),
-                    shortened(entry.result()));
+            table.add(row(entry, entry.number()));
         }
+        return draw(table, filters);
+    }
+
+    /** Returns the leading cells, followed by those from WHEN to RESULT. */
+    public static Object[] row(JournalEntry entry, Object... leading) {
+        Stream<String> cells = Stream.of(
+                WHEN.format(Instant.ofEpochMilli(entry.timeMs())),
+                entry.who(),
+                entry.source(),
+                scope(entry),
+                String.join(" ", keys(entry)),
+                shortened(entry.result()));
+        return Stream.concat(Stream.of(leading), cells).toArray();
+    }
+
+    /** Draws the rows that match the filters. */
+    public static String draw(Table table, List<String> filters) {
         return table.matching(filters.stream().map(JournalText::resolveAlias).toList())
                 .draw();
     }

@@ -1,0 +1,69 @@
+package io.gregor.itest.cluster;
+
+import static io.gregor.itest.cluster.Waits.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.SharedCluster;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.junit.jupiter.api.Test;
+
+/** What the shell of one node says about all nodes. */
+public class AllNodesCases {
+    private final Cluster cluster = SharedCluster.borrow();
+
+    @Test
+    void aBrokerReachesEveryNodeAndAControllerNoBroker() {
+        soon().untilAsserted(() -> assertThat(shell(1, "node:list"))
+                .containsPattern("1 broker Gregor \\d\\S+ running .* this node")
+                .containsPattern("2 broker Gregor \\d\\S+ running")
+                .containsPattern("3 broker Gregor \\d\\S+ running")
+                .containsPattern("100 controller Gregor \\d\\S+ running .* active controller"));
+        soon().untilAsserted(() -> assertThat(shell(Cluster.CONTROLLER, "change:list"))
+                .contains("not listed: node 2: a controller cannot call brokers"));
+    }
+
+    @Test
+    void listsAChangeOfTheClusterOnceAndShowsItOnAnotherNode() {
+        shell(2, "config:set --cluster log.cleaner.delete.retention.ms=86400123");
+
+        Pattern row = Pattern.compile("\n(\\d+@2) 2 1,3\\S* .* shell cluster ");
+        String listed =
+                soon().until(() -> shell(1, "change:list keys=log.cleaner.delete.retention.ms"), row.asPredicate());
+        String change = row.matcher(listed).results().findFirst().orElseThrow().group(1);
+        assertThat(listed).containsOnlyOnce("log.cleaner.delete.retention.ms");
+        soon().untilAsserted(() -> assertThat(shell(1, "change:show " + change)).contains("node 2", "86400123"));
+        assertThat(cluster.shell(1, "change:undo " + change).output()).contains("on node 2");
+        assertThat(shell(1, "change:list --local"))
+                .startsWith("CHANGE WHEN")
+                .contains("log cluster log.cleaner.delete.retention.ms");
+    }
+
+    @Test
+    void namesANodeThatDoesNotRespond() {
+        cluster.pause(3);
+        try {
+            assertThat(shell(1, "change:list")).containsPattern("not listed: node 3: (no response within|is fenced)");
+            cluster.awaitFenced(3);
+            soon().untilAsserted(() -> assertThat(shell(1, "node:list")).contains("3 broker Gregor - fenced"));
+        } finally {
+            cluster.resume(3);
+        }
+    }
+
+    @Test
+    void clientsSeeNeitherTheApiKeyNorTheFeature() {
+        ApiVersionsResponse versions = (ApiVersionsResponse) cluster.call(1, new ApiVersionsRequest.Builder().build());
+
+        assertThat(versions.data().apiKeys()).isNotEmpty().noneMatch(api -> api.apiKey() == 9_999);
+        assertThat(versions.data().toString()).contains("metadata.version").doesNotContain("gregor");
+    }
+
+    private String shell(int node, String command) {
+        GregorProcess.Finished finished = cluster.shell(node, command);
+        assertThat(finished.status()).as(finished.output()).isZero();
+        return finished.output().replaceAll(" +", " ");
+    }
+}
