@@ -117,7 +117,7 @@ public final class BrokerServer {
                 new MetadataBarrier(served, new QuorumHighWatermark(nodeId, raft.client(), channel, served)::read);
         this.forwarding = new ControllerForwarding(channel, barrier, metrics, Time.SYSTEM);
         this.registrar = new Reregistration(
-                Optional.of(config.interBrokerListener().value()),
+                Optional.empty(),
                 registration.channel(),
                 (listeners, timeoutMs) -> served.await(image -> isRegistered(image, nodeId, listeners), timeoutMs));
         this.topics = TopicCreation.over(channel, barrier, config.values(), groups, Time.SYSTEM);

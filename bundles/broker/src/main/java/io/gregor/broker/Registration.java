@@ -72,7 +72,6 @@ public final class Registration {
 
     private static final String STATE_GAUGE = "BrokerState";
 
-    private final NodeConfig config;
     private final NodeIdentity identity;
     private final NodeFaults faults;
     private final MetadataFeed feed;
@@ -98,7 +97,6 @@ public final class Registration {
             @Reference MetadataFeed feed,
             @Reference(target = "(view=applied)") KRaftMetadataCache applied,
             @Reference LogDirectories directories) {
-        this.config = config;
         this.identity = identity;
         this.faults = faults;
         this.feed = feed;
@@ -239,8 +237,7 @@ public final class Registration {
 
     private void updateChannelListeners() throws UnknownHostException {
         BoundListeners latest = Objects.requireNonNull(bound, "the reference is mandatory");
-        channel.listeners(AdvertisedListeners.of(
-                latest.advertised(), Optional.of(config.interBrokerListener().value())));
+        channel.listeners(AdvertisedListeners.of(latest.advertised(), Optional.empty()));
     }
 
     /** Registers listeners that have changed since the last registration, including while the first was in flight. */

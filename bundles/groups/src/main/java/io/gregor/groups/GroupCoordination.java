@@ -25,7 +25,6 @@ import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
-import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.share.persister.Persister;
 import org.apache.kafka.server.util.PartitionMetadataClient;
@@ -67,14 +66,12 @@ public final class GroupCoordination {
             @Reference LiveGroupSettings settings,
             @Reference LateVerification verification,
             @Reference BrokerClients clients,
-            @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
             @Reference(target = "(role=broker)") Persister persister,
             @Reference(target = "(role=broker)") Timer timer,
             @Reference(target = "(role=broker)") Authorization authorization) {
         GroupConfigManager configs = new GroupConfigManager(
                 new GroupCoordinatorConfig(settings.values()), new ShareGroupConfig(config.values()));
-        this.endOffsets = EngineThread.call(
-                () -> PartitionMetadataClients.of(metadata, clients, config.interBrokerListener(), timer));
+        this.endOffsets = EngineThread.call(() -> PartitionMetadataClients.of(clients, timer));
         GroupParts parts = new GroupParts(
                 configs,
                 persister,

@@ -9,7 +9,6 @@ import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import org.apache.kafka.coordinator.share.ShareCoordinator;
-import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.server.share.persister.Persister;
 import org.apache.kafka.server.util.timer.Timer;
 import org.osgi.framework.BundleContext;
@@ -40,10 +39,9 @@ public final class SharePersistence {
             BundleContext context,
             @Reference NodeConfig config,
             @Reference BrokerClients clients,
-            @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
             @Reference(target = "(role=broker)") ShareCoordinator coordinator) {
         ShareCoordinatorSearch search =
-                new ShareCoordinatorSearch(metadata, coordinator::partitionFor, config.interBrokerListener());
+                new ShareCoordinatorSearch(clients.metadata(), coordinator::partitionFor, clients.listener());
         persister = EngineThread.call(() -> SharePersister.of(config.values(), clients, search));
         registration = new DeferredRegistration<>(context, Role.BROKER, Persister.class, persister.kafka());
         timerRegistration = new DeferredRegistration<>(context, Role.BROKER, Timer.class, persister.timer());

@@ -1,55 +1,90 @@
 package io.gregor.metadata;
 
+import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.PluginClasses;
-import io.gregor.metadata.internal.ReconfigurableSelector;
+import io.gregor.metadata.internal.ClientSettings;
+import io.gregor.metadata.internal.Destinations;
+import io.gregor.metadata.internal.InterBrokerChanges;
+import io.gregor.metadata.internal.OutgoingClient;
+import io.gregor.metadata.internal.OutgoingSecurity;
+import io.gregor.metadata.internal.OutgoingSettings;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.kafka.clients.ApiVersions;
-import org.apache.kafka.clients.BootstrapConfiguration;
-import org.apache.kafka.clients.ManualMetadataUpdater;
-import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
-import org.apache.kafka.common.network.ChannelBuilders;
-import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.security.JaasContext;
-import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
-import org.apache.kafka.server.config.AbstractKafkaConfig;
+import org.apache.kafka.image.ClusterImage;
+import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.config.ReplicationConfigs;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
-import org.slf4j.helpers.NOPLogger;
 
-/** Opens Kafka network clients with the settings of the inter-broker listener. Shared: any thread. */
-@Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
+/** Opens Kafka network clients with the current settings of the inter-broker listener. Shared: any thread. */
+@Component(
+        configurationPid = Configurations.BROKER,
+        configurationPolicy = ConfigurationPolicy.REQUIRE,
+        immediate = true)
 public final class NetworkBrokerClients implements BrokerClients {
-    private static final int MAX_IN_FLIGHT = 1;
-    private static final long RECONNECT_BACKOFF_MS = 50;
-
     private final NodeConfig node;
     private final Metrics metrics;
+    private final KRaftMetadataCache metadata;
+    private final Destinations destinations;
+    private final OutgoingSecurity security;
+    private @Nullable ServiceRegistration<NodeReconfigurable> changes;
     private volatile PluginClasses classes = Utils.class::getClassLoader;
 
     /** Opens clients with these settings. */
     @Activate
-    public NetworkBrokerClients(@Reference NodeConfig node, @Reference Metrics metrics) {
+    public NetworkBrokerClients(
+            @Reference NodeConfig node,
+            @Reference Metrics metrics,
+            @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
         this.node = node;
         this.metrics = metrics;
+        this.metadata = metadata;
+        this.destinations = Destinations.ofBrokers(this::cluster);
+        this.security = new OutgoingSecurity(OutgoingSettings.toBrokers(node), () -> classes.loader());
+    }
+
+    @Activate
+    void start(BundleContext context) {
+        changes = context.registerService(
+                NodeReconfigurable.class, new InterBrokerChanges(security, this::cluster), null);
+    }
+
+    @Deactivate
+    void stop() {
+        if (changes != null) {
+            changes.unregister();
+        }
+        security.close();
+    }
+
+    private ClusterImage cluster() {
+        return metadata.currentImage().cluster();
     }
 
     /**
@@ -68,29 +103,20 @@ public final class NetworkBrokerClients implements BrokerClients {
 
     @Override
     public NetworkClient open(String name) {
-        return open(name, false);
+        return open(ClientSettings.of(
+                node,
+                new LogContext("[" + name + " broker=" + node.nodeId() + "] "),
+                new ClientSettings.Sensors(metrics, name + "-channel", Map.of())));
     }
 
     @Override
     public NetworkClient openQuiet(String name) {
-        return open(name, true);
-    }
-
-    private NetworkClient open(String name, boolean isQuiet) {
-        return open(new ClientSettings(
-                isQuiet ? new SilentLogContext() : new LogContext("[" + name + " broker=" + node.nodeId() + "] "),
-                Integer.toString(node.nodeId()),
-                isQuiet,
-                name + "-channel",
-                Map.of(),
-                RECONNECT_BACKOFF_MS,
-                node.values().socketReceiveBufferBytes(),
-                MemoryPool.NONE,
-                true));
+        return open(ClientSettings.quiet(node, name));
     }
 
     private NetworkClient open(ClientSettings settings) {
-        return EngineThread.call(classes.loader(), () -> client(settings));
+        security.load(security.settings().protocol());
+        return new OutgoingClient(security, destinations, settings);
     }
 
     @Override
@@ -100,10 +126,9 @@ public final class NetworkBrokerClients implements BrokerClients {
         return open(new ClientSettings(
                 fetcherLog(leaderId, fetcherId),
                 "broker-" + node.nodeId() + "-fetcher-" + fetcherId,
-                false,
-                "replica-fetcher",
-                tags,
-                0,
+                new ClientSettings.Sensors(metrics, "replica-fetcher", tags),
+                new ClientSettings.Timeouts(
+                        node.values().requestTimeoutMs(), node.values().connectionsMaxIdleMs(), 0, 0),
                 node.values().getInt(ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES_CONFIG),
                 responses,
                 false));
@@ -120,66 +145,33 @@ public final class NetworkBrokerClients implements BrokerClients {
         };
     }
 
-    private NetworkClient client(ClientSettings settings) {
-        AbstractKafkaConfig config = node.values();
-        LogContext log = settings.log();
-        return new NetworkClient(
-                new ReconfigurableSelector(
-                        config,
-                        settings.isQuiet() ? new Metrics() : metrics,
-                        Time.SYSTEM,
-                        settings.metricGroup(),
-                        settings.metricTags(),
-                        channels(config, log),
-                        settings.responses(),
-                        log),
-                new ManualMetadataUpdater(),
-                settings.clientId(),
-                MAX_IN_FLIGHT,
-                settings.reconnectBackoffMs(),
-                settings.reconnectBackoffMs(),
-                Selectable.USE_DEFAULT_BUFFER_SIZE,
-                settings.receiveBufferBytes(),
-                config.requestTimeoutMs(),
-                config.connectionSetupTimeoutMs(),
-                config.connectionSetupTimeoutMaxMs(),
-                Time.SYSTEM,
-                settings.discoversVersions(),
-                new ApiVersions(),
-                log,
-                MetadataRecoveryStrategy.NONE,
-                BootstrapConfiguration.DISABLED,
-                false);
+    @Override
+    public ChannelBuilder channels(int brokerId) {
+        return security.channels(id -> destinations
+                .find(brokerId, listener())
+                .map(Endpoint::securityProtocol)
+                .orElse(security.settings().protocol()));
     }
 
-    private ChannelBuilder channels(AbstractKafkaConfig config, LogContext log) {
-        return ChannelBuilders.clientChannelBuilder(
-                node.interBrokerProtocol(),
-                JaasContext.Type.SERVER,
-                config,
-                node.interBrokerListener(),
-                config.getString(BrokerSecurityConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL_CONFIG),
-                Time.SYSTEM,
-                log);
+    @Override
+    public ListenerName listener() {
+        return security.settings().listener();
     }
 
-    /** Discards all log lines. Immutable. */
-    private static final class SilentLogContext extends LogContext {
-        @Override
-        public Logger logger(Class<?> type) {
-            return NOPLogger.NOP_LOGGER;
+    @Override
+    public MetadataCache metadata() {
+        return (MetadataCache) Proxy.newProxyInstance(
+                MetadataCache.class.getClassLoader(),
+                new Class<?>[] {MetadataCache.class},
+                (proxy, method, arguments) -> callWithListener(method, arguments == null ? new Object[0] : arguments));
+    }
+
+    private Object callWithListener(Method method, Object[] arguments) throws Throwable {
+        Arrays.setAll(arguments, index -> arguments[index] instanceof ListenerName ? listener() : arguments[index]);
+        try {
+            return method.invoke(metadata, arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getTargetException();
         }
     }
-
-    /** The settings in which a replica fetcher's client differs from the others. */
-    private record ClientSettings(
-            LogContext log,
-            String clientId,
-            boolean isQuiet,
-            String metricGroup,
-            Map<String, String> metricTags,
-            long reconnectBackoffMs,
-            int receiveBufferBytes,
-            MemoryPool responses,
-            boolean discoversVersions) {}
 }

@@ -6,13 +6,13 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.metadata.internal.ControllerChannel;
 import io.gregor.metadata.internal.DeferredControllerChannel;
+import io.gregor.metadata.internal.OutgoingSecurity;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.RaftManager;
-import org.apache.kafka.server.NodeToControllerChannelManagerImpl;
 import org.apache.kafka.server.RaftControllerNodeProvider;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
@@ -31,6 +31,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class NetworkControllerChannels implements ControllerChannels {
     private final NodeConfig config;
     private final Metrics metrics;
+    private final OutgoingSecurity security;
     private final RaftControllerNodeProvider controllers;
     private final CompletableFuture<Void> ownListenersOpen = new CompletableFuture<>();
     private volatile PluginClasses classes = Utils.class::getClassLoader;
@@ -40,9 +41,11 @@ public final class NetworkControllerChannels implements ControllerChannels {
     public NetworkControllerChannels(
             @Reference NodeConfig config,
             @Reference Metrics metrics,
+            @Reference OutgoingSecurity security,
             @Reference RaftManager<ApiMessageAndVersion> raft) {
         this.config = config;
         this.metrics = metrics;
+        this.security = security;
         controllers = RaftControllerNodeProvider.create(raft, config.values());
     }
 
@@ -75,14 +78,7 @@ public final class NetworkControllerChannels implements ControllerChannels {
     public NodeToControllerChannelManager channel(Role role, String name, long retryTimeoutMs) {
         NodeToControllerChannelManager channel = EngineThread.call(
                 classes.loader(),
-                () -> new NodeToControllerChannelManagerImpl(
-                        controllers,
-                        Time.SYSTEM,
-                        metrics,
-                        config.values(),
-                        name,
-                        role.property() + "-" + config.nodeId() + "-",
-                        retryTimeoutMs));
+                () -> new ControllerChannel(security, controllers, metrics, role, name, retryTimeoutMs));
         return config.roles().contains(Role.CONTROLLER)
                 ? new DeferredControllerChannel(channel, ownListenersOpen)
                 : channel;

@@ -9,6 +9,8 @@ import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.transport.BoundListeners;
+import io.gregor.metadata.internal.OutgoingSecurity;
+import io.gregor.metadata.internal.OutgoingSettings;
 import io.gregor.metadata.internal.QuorumEndpoints;
 import io.gregor.metadata.internal.RaftNode;
 import java.io.IOException;
@@ -31,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts Raft on a separate thread, then registers the services RaftManager and QuorumMember. Shared: any thread;
- * guarded by itself.
+ * Starts Raft on a separate thread, then registers the services RaftManager, QuorumMember and the OutgoingSecurity
+ * of connections to controllers. Shared: any thread; guarded by itself.
  *
  * <p>Raft reads the bound ports only at startup, so a later change of listeners does not affect it.
  */
@@ -50,6 +52,7 @@ public final class RaftMember implements QuorumMember {
     private final Metrics metrics;
     private final CountedHealth health;
     private final ServiceRegistrations services;
+    private final OutgoingSecurity security;
     private final Thread starter;
     private volatile PluginClasses classes = Utils.class::getClassLoader;
     private volatile @Nullable BoundListeners listeners;
@@ -69,6 +72,7 @@ public final class RaftMember implements QuorumMember {
         this.faults = faults;
         this.metrics = metrics;
         this.health = health;
+        security = new OutgoingSecurity(OutgoingSettings.toControllers(config), () -> classes.loader());
         services = new ServiceRegistrations(context);
         starter = EngineThread.daemon(
                 "kafka-" + config.nodeId() + "-raft-startup", () -> EngineThread.run(classes.loader(), this::start));
@@ -115,6 +119,7 @@ public final class RaftMember implements QuorumMember {
         Utils.swallow(LOGGER, () -> starter.join(START_LIMIT_MS));
         leave();
         services.close();
+        security.close();
     }
 
     @Override
@@ -128,9 +133,11 @@ public final class RaftMember implements QuorumMember {
 
     private void start() {
         try {
-            RaftNode node = new RaftNode(config, identity, metrics, endpoints(), faults.fatal("raft manager"));
+            RaftNode node =
+                    new RaftNode(config, identity, metrics, endpoints(), security, faults.fatal("raft manager"));
             raft = node;
             node.start(health::ignoredStaticVoters);
+            services.add(OutgoingSecurity.class, security);
             services.add(RaftManager.class, node);
             services.add(QuorumMember.class, this);
         } catch (IOException | KafkaException e) {

@@ -4,6 +4,7 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.change.ThreadCounts;
+import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.replication.internal.ReplicaManager;
 import java.util.Set;
 import org.apache.kafka.server.config.ReplicationConfigs;
@@ -22,7 +23,7 @@ final class FollowerSettings implements NodeReconfigurable {
 
     @Override
     public boolean owns(String key) {
-        return KEYS.contains(key);
+        return KEYS.contains(key) || InterBrokerKeys.contain(key);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.internal.transactions.TransactionVerification;
+import io.gregor.internal.transactions.TransactionVerification.Verified;
 import io.gregor.transactions.internal.BatchVerification;
 import io.gregor.transactions.internal.LocalTxnVerifier;
 import java.util.Map;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.transaction.AddPartitionsToTxnConfig;
-import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.server.transaction.AddPartitionsToTxnManager;
 import org.apache.kafka.server.transaction.AddPartitionsToTxnManager.TransactionSupportedOperation;
 import org.osgi.service.component.annotations.Activate;
@@ -40,12 +40,11 @@ public final class BrokerVerification implements TransactionVerification {
             @Reference Logs logs,
             @Reference(target = "(role=broker)") Replicas replicas,
             @Reference(target = "(role=broker)") TransactionCoordinator coordinator,
-            @Reference BrokerClients clients,
-            @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
+            @Reference BrokerClients clients) {
         this.remote = EngineThread.call(() -> new AddPartitionsToTxnManager(
                 config.values(),
                 clients.open("AddPartitionsManager"),
-                metadata,
+                clients.metadata(),
                 coordinator::partitionFor,
                 Time.SYSTEM));
         AddPartitionsToTxnConfig retry = new AddPartitionsToTxnConfig(config.values());

@@ -82,7 +82,7 @@ public final class TransactionCoordination {
             @Reference(target = "(role=broker)") Replicas replicas,
             @Reference BrokerClients clients) {
         CoordinatorSettings settings = CoordinatorSettings.of(config);
-        PartitionLeaders leaders = new PartitionLeaders(config.interBrokerListener());
+        PartitionLeaders leaders = new PartitionLeaders(clients::listener);
         Timer timer = EngineThread.call(() -> TicklessTimer.withReaper("transaction-coordinator"));
         this.channel = EngineThread.call(() -> new RemoteMarkers(
                 settings.brokerId(), clients.open("txn-marker"), settings.requestTimeoutMs(), Time.SYSTEM));

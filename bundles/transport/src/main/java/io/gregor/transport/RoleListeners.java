@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.server.network.ConnectionDisconnectListener;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -201,6 +202,19 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
 
     void unbindRegistrar(ListenerRegistrar registrar) {
         published.withoutRegistrar(registrar);
+    }
+
+    @Reference(
+            name = "metadata",
+            target = "(view=applied)",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    void bindMetadata(KRaftMetadataCache cache) {
+        socketServer.metadata().fill(cache);
+    }
+
+    void unbindMetadata(KRaftMetadataCache cache) {
+        socketServer.metadata().empty(cache);
     }
 
     @Reference(name = "feed", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

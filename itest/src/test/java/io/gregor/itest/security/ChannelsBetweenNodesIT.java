@@ -1,6 +1,7 @@
 package io.gregor.itest.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
@@ -25,13 +26,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A broker reaches its separate controller over every secure protocol, also while their certificates change. */
+/** A broker reaches its separate controller over every secure protocol, also while their secrets change. */
 class ChannelsBetweenNodesIT {
     private static final int CONTROLLER = 1;
     private static final int BROKER = 2;
@@ -53,6 +55,9 @@ class ChannelsBetweenNodesIT {
                 writeAndRead(admin, nodes.client(), "first");
                 if (protocol != SecurityProtocol.SASL_PLAINTEXT) {
                     changeCertificates(admin, controller);
+                }
+                if (protocol != SecurityProtocol.SSL) {
+                    changePassword(admin, controller);
                 }
                 reconnect(controller);
                 writeAndRead(admin, nodes.client(), "second");
@@ -114,6 +119,21 @@ class ChannelsBetweenNodesIT {
         trustStore("controller", next);
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> !shell(controller, "certificate:list store=trust").contains("CN=authority"));
+    }
+
+    /** The controller first accepts a second user, then the broker logs in with it, and finally the first one goes. */
+    private static void changePassword(Admin admin, GregorProcess controller) throws Exception {
+        String jaas = OF_CONTROLLER + "plain.sasl.jaas.config=" + PlainLoginModule.class.getName() + " required ";
+        String ofBroker = jaas + "username=next password=next-secret;";
+        String accept = "config:set '" + jaas + "username=controller password=controller-secret"
+                + " user_controller=controller-secret user_next=next-secret";
+        assertThatThrownBy(() -> set(admin, ofBroker)).hasMessageContaining("would no longer reach controller 1");
+
+        assertThat(ShellSocket.call(controller.home(), accept + " user_broker=broker-secret;'")
+                        .status())
+                .isZero();
+        set(admin, ofBroker);
+        assertThat(ShellSocket.call(controller.home(), accept + ";'").status()).isZero();
     }
 
     private static void awaitCertificate(GregorProcess node, String filter, String issuer) {

@@ -1,9 +1,7 @@
 package io.gregor.groups.internal;
 
 import io.gregor.internal.metadata.BrokerClients;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.util.NetworkPartitionMetadataClient;
 import org.apache.kafka.server.util.PartitionMetadataClient;
 import org.apache.kafka.server.util.timer.Timer;
@@ -17,9 +15,9 @@ public final class PartitionMetadataClients {
 
     private PartitionMetadataClients() {}
 
-    /** The client reaches the leaders on {@code listener} and schedules retries on {@code timer}. */
-    public static PartitionMetadataClient of(
-            MetadataCache metadata, BrokerClients clients, ListenerName listener, Timer timer) {
-        return new NetworkPartitionMetadataClient(metadata, () -> clients.open(CLIENT), Time.SYSTEM, listener, timer);
+    /** The client reaches the leaders on the inter-broker listener and schedules retries on {@code timer}. */
+    public static PartitionMetadataClient of(BrokerClients clients, Timer timer) {
+        return new NetworkPartitionMetadataClient(
+                clients.metadata(), () -> clients.open(CLIENT), Time.SYSTEM, clients.listener(), timer);
     }
 }

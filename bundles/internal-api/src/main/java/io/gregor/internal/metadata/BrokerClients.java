@@ -2,10 +2,16 @@ package io.gregor.internal.metadata;
 
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.common.memory.MemoryPool;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.metadata.MetadataCache;
 
 /**
  * Opens network clients that connect to brokers, including this one, over the inter-broker listener. A service of the
  * metadata bundle on nodes with the broker role. Shared: any thread.
+ *
+ * <p>A client takes address and protocol from the registration of the node's id. After a change of these or of the login,
+ * {@code ready} replaces the connection, so call it before each request.
  */
 public interface BrokerClients {
     /**
@@ -29,4 +35,16 @@ public interface BrokerClients {
      * @param responses supplies the buffer of each response
      */
     NetworkClient openFetcher(int leaderId, int fetcherId, MemoryPool responses);
+
+    /** Returns a builder of connections to one broker, for a selector of the caller, which closes it. */
+    ChannelBuilder channels(int brokerId);
+
+    /** The current inter-broker listener. */
+    ListenerName listener();
+
+    /**
+     * Returns the applied metadata for classes that keep the listener name with which they were created. Every look-up
+     * uses {@link #listener}, whichever name it is given.
+     */
+    MetadataCache metadata();
 }

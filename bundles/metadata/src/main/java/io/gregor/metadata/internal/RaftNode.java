@@ -69,7 +69,13 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
      * @param endpoints where other nodes reach this one; empty on a node without the controller role
      * @throws StorageFaultException if the directory or the log cannot be opened
      */
-    public RaftNode(NodeConfig config, NodeIdentity identity, Metrics metrics, Endpoints endpoints, FaultHandler fatal)
+    public RaftNode(
+            NodeConfig config,
+            NodeIdentity identity,
+            Metrics metrics,
+            Endpoints endpoints,
+            OutgoingSecurity security,
+            FaultHandler fatal)
             throws IOException {
         LogContext logContext = new LogContext("[RaftManager id=" + config.nodeId() + "] ");
         String threadPrefix = "kafka-" + config.nodeId() + "-raft";
@@ -83,7 +89,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         scheduler = new KafkaScheduler(1, true, threadPrefix + "-scheduler");
         scheduler.startup();
         log = openLog(config);
-        channel = new RaftChannel(config.values(), metrics, time, logContext).open(threadPrefix);
+        channel = RaftChannel.open(security, metrics, logContext, threadPrefix);
         expirationTimer = new TicklessTimer("raft-expiration-executor");
         expiration = new TimingWheelExpirationService(expirationTimer);
         client = new KafkaRaftClient<>(

@@ -5,9 +5,11 @@ import io.gregor.api.security.ChannelLayers;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.CertificateRow;
 import io.gregor.internal.security.Certificates;
+import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.security.tls.internal.StoreThread;
 import io.gregor.security.tls.internal.TlsListeners;
 import java.util.List;
@@ -42,10 +44,18 @@ public final class TlsLayers implements ChannelLayers, Certificates {
         this.checkIntervalMs = config.values().getLong(GregorConfigs.SSL_STORE_CHECK_INTERVAL_MS_CONFIG);
         this.listeners = new TlsListeners(
                 Time.SYSTEM,
-                security -> security.listener().equals(config.interBrokerListener()),
+                security -> security.listener().equals(InterBrokerKeys.listener(security.settings())),
                 () -> journal,
                 JmxReporter.compilePredicate(config.values().originals()));
     }
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindOpen(ListenersOpen open) {
+        listeners.brokerOpened();
+    }
+
+    /** Does nothing: the service goes only when the node stops. */
+    void unbindOpen(ListenersOpen closed) {}
 
     @Deactivate
     void deactivate() {

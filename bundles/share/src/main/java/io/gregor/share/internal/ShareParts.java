@@ -91,9 +91,9 @@ public final class ShareParts implements AutoCloseable {
             return DefaultShareGroupDLQManager.instance(
                     services.clients().open("ShareGroupDLQManager"),
                     new DeadLetterTopics(
-                            services.metadata(),
+                            services.clients().metadata(),
                             services.groups(),
-                            node.interBrokerListener(),
+                            services.clients().listener(),
                             own -> LogConfig.fromProps(node.topicDefaults(), own)),
                     time,
                     services.timer(),

@@ -2,6 +2,7 @@ package io.gregor.transactions.internal;
 
 import io.gregor.internal.metadata.MetadataSubscriber;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.network.ListenerName;
@@ -17,7 +18,7 @@ import org.apache.kafka.server.common.TransactionVersion;
  * coordinator receives a metadata change. Shared: any thread reads; the metadata loader's thread writes.
  */
 public final class PartitionLeaders {
-    private final ListenerName interBroker;
+    private final Supplier<ListenerName> interBroker;
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     /** Whether a partition can receive a marker. */
@@ -37,7 +38,7 @@ public final class PartitionLeaders {
     }
 
     /** Starts with an empty metadata image. */
-    public PartitionLeaders(ListenerName interBroker) {
+    public PartitionLeaders(Supplier<ListenerName> interBroker) {
         this.interBroker = interBroker;
     }
 
@@ -67,7 +68,9 @@ public final class PartitionLeaders {
             return Leader.DELETED;
         }
         BrokerRegistration broker = current.cluster().broker(known.leader);
-        Optional<Node> node = broker == null || broker.fenced() ? Optional.empty() : broker.node(interBroker.value());
+        Optional<Node> node = broker == null || broker.fenced()
+                ? Optional.empty()
+                : broker.node(interBroker.get().value());
         return node.map(reached -> new Leader(Status.LED, reached)).orElse(Leader.LEADERLESS);
     }
 

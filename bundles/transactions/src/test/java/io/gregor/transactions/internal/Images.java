@@ -19,7 +19,7 @@ final class Images {
     static final int ELSEWHERE = 2;
     static final int NO_LEADER = -1;
 
-    private final PartitionLeaders leaders = new PartitionLeaders(ListenerName.normalised("INTERNAL"));
+    private final PartitionLeaders leaders = new PartitionLeaders(() -> ListenerName.normalised("INTERNAL"));
     private final MetadataSubscriber subscriber = leaders.before(new MetadataSubscriber() {
         @Override
         public void begin(MetadataDelta delta, MetadataImage image) {}

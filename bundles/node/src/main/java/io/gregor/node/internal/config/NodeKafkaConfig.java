@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.kafka.common.Reconfigurable;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.raft.KRaftConfigs;
@@ -24,8 +23,6 @@ public final class NodeKafkaConfig extends AbstractKafkaConfig {
 
     /** Variables are resolved already. Kafka must not search the resolved values for more. */
     private static final Map<String, String> NO_PROVIDERS = Map.of(CONFIG_PROVIDERS_CONFIG, "");
-
-    private final OutgoingChannels outgoing = new OutgoingChannels();
 
     /** Parses the properties. Throws a ConfigException for an invalid value. */
     NodeKafkaConfig(Map<String, String> properties) {
@@ -56,21 +53,6 @@ public final class NodeKafkaConfig extends AbstractKafkaConfig {
             values.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, PemSslEngineFactory.class);
         }
         return values;
-    }
-
-    /** Returns the channel builders that registered with this configuration. */
-    public OutgoingChannels outgoing() {
-        return outgoing;
-    }
-
-    @Override
-    public void addReconfigurable(Reconfigurable builder) {
-        outgoing.add(builder);
-    }
-
-    @Override
-    public void removeReconfigurable(Reconfigurable builder) {
-        outgoing.remove(builder);
     }
 
     /** Returns {@code process.roles}, which the definition has validated. */

@@ -1,6 +1,5 @@
 package io.gregor.node.internal.start;
 
-import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
@@ -8,7 +7,6 @@ import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
-import io.gregor.node.internal.config.NodeKafkaConfig;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.directory.LogDirectories;
 import java.io.IOException;
@@ -90,10 +88,6 @@ public final class NodeStart implements Runnable, AutoCloseable {
                 config.values().originals(), key -> settings.assignment(key, "") + " (" + settings.place(key) + ")"));
         register(Settings.class, settings, Map.of());
         register(NodeConfig.class, config, Map.of(STARTED_NS, startedNs));
-
-        if (config.values() instanceof NodeKafkaConfig own) {
-            register(NodeReconfigurable.class, own.outgoing(), Map.of());
-        }
 
         NodeIdentity identity = LogDirectories.open(config, settings);
         register(NodeIdentity.class, identity, Map.of());

@@ -107,7 +107,8 @@ public final class RemoteLeaderEndPoint implements LeaderEndPoint {
     private AbstractResponse send(AbstractRequest.Builder<?> request) throws IOException {
         try {
             long nowMs = Time.SYSTEM.milliseconds();
-            if (!client.isReady(leader, nowMs)
+            // Only ready() replaces a connection whose protocol or login is outdated.
+            if (!(client.isReady(leader, nowMs) && client.ready(leader, nowMs))
                     && !NetworkClientUtils.awaitReady(client, leader, Time.SYSTEM, connectTimeoutMs)) {
                 throw new SocketTimeoutException("not connected within replica.socket.timeout.ms=" + connectTimeoutMs);
             }

@@ -48,7 +48,7 @@ public final class ClusterReplicas implements ReplicationView {
                 new HostedReplicas(partitions, fetchers),
                 new LogSurvey(
                         () -> clients.openQuiet("replica-status"),
-                        node.interBrokerListener().value(),
+                        () -> clients.listener().value(),
                         Time.SYSTEM));
     }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.utils.Utils;
  * DescribeLogDirs and ListOffsets to the inter-broker listener, so Kafka's brokers respond too. The connections last
  * for one call. Shared: any thread.
  */
-record LogSurvey(Supplier<KafkaClient> clients, String listener, Time time) {
+record LogSurvey(Supplier<KafkaClient> clients, Supplier<String> listener, Time time) {
     private static final long TIMEOUT_MS = 2_000;
     private static final long POLL_MS = 50;
 
@@ -51,11 +51,11 @@ record LogSurvey(Supplier<KafkaClient> clients, String listener, Time time) {
             partitions
                     .get(0)
                     .broker(id)
-                    .flatMap(broker -> broker.node(listener))
+                    .flatMap(broker -> broker.node(listener.get()))
                     .ifPresentOrElse(
                             node -> exchanges.add(new Exchange(
                                     node, new ArrayDeque<>(List.of(sizes(names), endOffsets(names))), report)),
-                            () -> report.fail("it has no listener " + listener));
+                            () -> report.fail("it has no listener " + listener.get()));
         });
         if (!exchanges.isEmpty()) {
             run(exchanges);

@@ -48,7 +48,7 @@ abstract class StatusFixture {
                 return id == FOLLOWER ? seenByFollower : Optional.empty();
             }
         };
-        return new ClusterReplicas(id, 1, local, new LogSurvey(brokers::open, "INTERNAL", time));
+        return new ClusterReplicas(id, 1, local, new LogSurvey(brokers::open, () -> "INTERNAL", time));
     }
 
     ClusterReplicas on(int id) {

@@ -2,6 +2,7 @@ package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.pem.PemSslEngineFactory;
+import io.gregor.internal.security.StoreStamp;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -34,6 +34,7 @@ public final class TlsListeners {
     private final ExpiryWarnings warnings = new ExpiryWarnings();
     private final CertificateBeans beans;
     private final List<TlsLayer> layers = new CopyOnWriteArrayList<>();
+    private volatile boolean isBrokerOpen;
 
     /**
      * Starts without listeners.
@@ -63,7 +64,8 @@ public final class TlsListeners {
         TlsLayer made;
         try {
             TlsLayer inUse = current().get(security.listener().value());
-            if (inUse != null) {
+            // At a start, stored values replace those of the file, which may be several authorities old.
+            if (inUse != null && (isBrokerOpen || !isInterBroker.test(inUse.security()))) {
                 inUse.check(read);
             }
             made = new TlsLayer(security, isInterBroker.test(security), read, onEnd::accept);
@@ -75,6 +77,11 @@ public final class TlsListeners {
         show();
         LOGGER.info("certificates of a listener: listener={} {}", made.listener(), read.summary());
         return made;
+    }
+
+    /** Notes that the inter-broker listener takes connections. Any thread. */
+    public void brokerOpened() {
+        isBrokerOpen = true;
     }
 
     /** Removes the MBeans of a retired layer. If the layer is closed, also releases its stores. */

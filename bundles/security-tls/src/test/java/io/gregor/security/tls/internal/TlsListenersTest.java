@@ -209,6 +209,20 @@ class TlsListenersTest implements Journal {
         ofBrokers.make(listener("authority"), ofBrokers::ended);
     }
 
+    @Test
+    void storedValuesOfAStartingBrokerNeedNotFitThoseOfItsFile() throws IOException {
+        TlsListeners ofBrokers = new TlsListeners(Time.SYSTEM, security -> true, () -> null, name -> false);
+        ofBrokers.make(listener("authority"), ofBrokers::ended);
+        replace("renamed");
+        ofBrokers.make(listener("authority"), ofBrokers::ended);
+
+        ofBrokers.brokerOpened();
+        replace("first");
+
+        assertThatThrownBy(() -> ofBrokers.make(listener("authority"), ofBrokers::ended))
+                .hasMessageContaining("cannot replace those in use");
+    }
+
     private ListenerSecurity listener(String trusted) {
         return Pem.listener(Map.of(
                 "ssl.keystore.location", store.toString(),

@@ -104,6 +104,16 @@ public final class ConnectionQuotas {
         return quota;
     }
 
+    /** Makes this listener the only protected one. */
+    public void protect(ListenerName interBroker) {
+        List<Runnable> toNotify;
+        synchronized (lock) {
+            listeners.forEach((name, quota) -> quota.isInterBroker = name.equals(interBroker));
+            toNotify = changed();
+        }
+        toNotify.forEach(Runnable::run);
+    }
+
     /** Whether the role exceeds its limit, leaving out connections that are already being evicted. */
     boolean isOver() {
         return isOver;
@@ -141,7 +151,7 @@ public final class ConnectionQuotas {
     /** The connection quota of one listener. Shared: any thread. */
     public final class ListenerQuota {
         private final ListenerName listener;
-        private final boolean isInterBroker;
+        private volatile boolean isInterBroker;
         private final ConnectionRateQuotas.OfListener creationRate;
         private final AcceptorMetrics metrics;
 

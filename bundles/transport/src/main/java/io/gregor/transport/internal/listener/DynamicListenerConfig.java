@@ -3,7 +3,9 @@ package io.gregor.transport.internal.listener;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.transport.internal.connection.Processor;
@@ -19,6 +21,8 @@ import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.network.SocketServerConfigs;
 import org.apache.kafka.raft.KRaftConfigs;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
@@ -50,6 +54,7 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         return KEYS.contains(key)
                 || SecurityDefaults.contain(key)
                 || isNameOfController
+                || (socketServer.role() == Role.BROKER && InterBrokerKeys.contain(key))
                 || ListenerKey.of(key)
                         .filter(own -> isForConnections(own.setting()) && socketServer.hasOwn(own))
                         .isPresent();
@@ -77,7 +82,16 @@ final class DynamicListenerConfig implements NodeReconfigurable {
     @Override
     public PreparedChange prepare(ConfigChange change) {
         NodeConfig after = change.after();
-        NonReconfigurableListeners.check(socketServer.role(), change.before(), after);
+        if (socketServer.role() == Role.CONTROLLER) {
+            NonReconfigurableListeners.check(change.before(), after);
+        } else if (socketServer.isOpen() || !change.isReplay()) {
+            KRaftMetadataCache metadata = socketServer.metadata().current();
+            InterBrokerMoves.check(
+                    change,
+                    metadata == null
+                            ? List.of()
+                            : GregorNodes.otherBrokers(metadata.currentImage().cluster()));
+        }
         LockOutRules.checkSecurity(socketServer.role(), change);
         ListenerPlan plan = ListenerPlan.of(
                 socketServer.live().stream()
@@ -125,7 +139,10 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                         || change.keys().stream()
                                 .anyMatch(key -> isSecurityOf(setup.configured(), key)
                                         || SecurityDefaults.isInherited(setup.configured(), key, change.after()));
+        ListenerName name = setup.settings().security().listener();
         boolean isSame = !isOtherSecurity
+                && name.equals(change.before().interBrokerListener())
+                        == name.equals(change.after().interBrokerListener())
                 && change.keys().stream().noneMatch(key -> affectsNewConnections(setup.configured(), key));
         int networkThreads = before.settings().networkThreads();
         ListenerSettings kept = (isSame ? before.settings() : setup.settings()).withNetworkThreads(networkThreads);

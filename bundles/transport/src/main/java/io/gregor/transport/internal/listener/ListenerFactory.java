@@ -4,6 +4,7 @@ import io.gregor.api.security.ChannelLayer;
 import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.transport.internal.connection.Processor;
@@ -27,14 +28,12 @@ import org.apache.kafka.common.network.ListenerName;
 /** Creates the listeners of a role: binds their ports and creates their channels and processors. Shared: any thread. */
 final class ListenerFactory {
     private final Role role;
-    private final ListenerName interBroker;
     private final TransportContext transport;
     private final SecurityServices security;
     private final AtomicInteger processorIds = new AtomicInteger();
 
-    ListenerFactory(Role role, NodeConfig config, TransportContext transport, SecurityServices security) {
+    ListenerFactory(Role role, TransportContext transport, SecurityServices security) {
         this.role = role;
-        this.interBroker = config.interBrokerListener();
         this.transport = transport;
         this.security = security;
     }
@@ -66,7 +65,10 @@ final class ListenerFactory {
         return new Listener(
                 transport,
                 setup,
-                transport.quotas().addListener(name, limits, isInterBroker(setup.configured())),
+                transport
+                        .quotas()
+                        .addListener(
+                                name, limits, isInterBroker(setup.settings().security())),
                 this);
     }
 
@@ -100,7 +102,7 @@ final class ListenerFactory {
         HandshakeExecutor executor = transport.handshakeExecutor(effective.listener());
         return new ListenerChannels(
                 effective,
-                role == Role.CONTROLLER || isInterBroker(configured),
+                role == Role.CONTROLLER || isInterBroker(settings.security()),
                 new RefCounted<>(layer, () -> close(layer, layer::close), executor),
                 new RefCounted<>(authenticator, () -> close(authenticator, authenticator::close), executor),
                 parts);
@@ -128,7 +130,7 @@ final class ListenerFactory {
     }
 
     /** Whether it is the listener that other brokers use. */
-    boolean isInterBroker(Endpoint endpoint) {
-        return ListenerName.normalised(endpoint.listener()).equals(interBroker);
+    private static boolean isInterBroker(ListenerSecurity security) {
+        return security.listener().equals(InterBrokerKeys.listener(security.settings()));
     }
 }

@@ -62,11 +62,30 @@ final class LockOutRules {
                 : after.controllerListeners().get(0);
         for (Endpoint endpoint : after.listeners(role)) {
             if (ListenerName.normalised(endpoint.listener()).equals(name)) {
-                checkTls(endpoint, change);
-                if (SecurityDefaults.hasSasl(endpoint)) {
-                    checkSasl(name, role == Role.BROKER ? INTER_BROKER_MECHANISM : CONTROLLER_MECHANISM, change);
+                if (role == Role.BROKER) {
+                    checkInterBroker(endpoint, change);
+                } else {
+                    checkTls(endpoint, change);
+                    if (SecurityDefaults.hasSasl(endpoint)) {
+                        checkSasl(name, CONTROLLER_MECHANISM, change);
+                    }
                 }
             }
+        }
+    }
+
+    /** Outgoing connections read all their settings again for a new listener, protocol or mechanism. */
+    private static void checkInterBroker(Endpoint endpoint, ConfigChange change) {
+        NodeConfig after = change.after();
+        ListenerName name = after.interBrokerListener();
+        if (name.equals(change.before().interBrokerListener())
+                && after.interBrokerProtocol() == change.before().interBrokerProtocol()) {
+            checkTls(endpoint, change);
+        }
+        String mechanism = after.values().getString(INTER_BROKER_MECHANISM);
+        if (SecurityDefaults.hasSasl(endpoint) && !isEnabled(mechanism, name, after)) {
+            throw new ConfigException(INTER_BROKER_MECHANISM + "=" + mechanism + " must be in " + MECHANISMS
+                    + " of the listener " + name.value() + ", since brokers log in with it");
         }
     }
 

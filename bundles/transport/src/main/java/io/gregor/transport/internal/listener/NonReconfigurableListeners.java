@@ -29,12 +29,13 @@ final class NonReconfigurableListeners {
     private NonReconfigurableListeners() {}
 
     /**
-     * Checks a change of the listeners of a role.
+     * Checks a change of the listeners of a controller.
      *
      * @throws ConfigException if it changes or removes a listener that other nodes rely on
      */
-    static void check(Role role, NodeConfig before, NodeConfig after) {
-        for (Fixed fixed : role == Role.BROKER ? ofBroker(before) : ofController(before)) {
+    static void check(NodeConfig before, NodeConfig after) {
+        Role role = Role.CONTROLLER;
+        for (Fixed fixed : ofController(before)) {
             checkSame(SocketServerConfigs.LISTENERS_CONFIG, fixed, before.listeners(role), after.listeners(role));
             checkSame(
                     SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG,
@@ -42,13 +43,6 @@ final class NonReconfigurableListeners {
                     before.advertisedListeners(role),
                     after.advertisedListeners(role));
         }
-    }
-
-    private static List<Fixed> ofBroker(NodeConfig config) {
-        return List.of(new Fixed(
-                config.interBrokerListener(),
-                "it is the inter-broker listener, and followers keep using its old address: add another listener for"
-                        + " clients, or change it in server.properties and restart"));
     }
 
     /** Brokers use the first controller listener. Controllers use the one whose port is in the list of voters. */

@@ -25,6 +25,7 @@ import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,7 @@ public final class SocketServer {
     private final TransportContext transport;
     private final SecurityServices security;
     private final ListenerAnnouncement announcement;
+    private final DynamicServiceHolder<KRaftMetadataCache> metadata = new DynamicServiceHolder<>();
     private final Object lock = new Object();
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.NEW);
     private volatile NodeConfig config;
@@ -99,6 +101,11 @@ public final class SocketServer {
         return transport.versions();
     }
 
+    /** The applied metadata; empty while it is not registered. */
+    public DynamicServiceHolder<KRaftMetadataCache> metadata() {
+        return metadata;
+    }
+
     public DisconnectListeners disconnectListeners() {
         return transport.disconnectListeners();
     }
@@ -110,7 +117,7 @@ public final class SocketServer {
             transport
                     .quotas()
                     .limits(QuotaSettings.of(config.values()), listener -> QuotaSettings.of(listener, config.values()));
-            ListenerFactory currentFactory = new ListenerFactory(role, config, transport, security);
+            ListenerFactory currentFactory = new ListenerFactory(role, transport, security);
             for (Endpoint endpoint : config.listeners(role)) {
                 bound.add(currentFactory.bind(endpoint, config));
             }
@@ -284,6 +291,7 @@ public final class SocketServer {
     /** Sets the configured listeners. Removed listeners stay in the list until they are drained. */
     void replace(List<Listener> next, NodeConfig nextConfig) {
         config = nextConfig;
+        transport.quotas().protect(nextConfig.interBrokerListener());
         synchronized (lock) {
             List<Listener> all = new ArrayList<>(next);
             listeners.stream().filter(listener -> !next.contains(listener)).forEach(all::add);

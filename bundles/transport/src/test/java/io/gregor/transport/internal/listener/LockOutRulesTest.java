@@ -28,7 +28,7 @@ class LockOutRulesTest {
         "connections.max.idle.ms, 1, must be at least 100",
         "sasl.enabled.mechanisms, GSSAPI, sasl.mechanism.controller.protocol=PLAIN must stay",
         "listener.name.controller.sasl.enabled.mechanisms, GSSAPI, listener CONTROLLER",
-        "sasl.mechanism.inter.broker.protocol, PLAIN, listener BROKERS",
+        "sasl.mechanism.inter.broker.protocol, OAUTHBEARER, listener BROKERS",
         "ssl.enabled.protocols, TLSv1.2, set listener.name.<listener>.ssl.enabled.protocols",
     })
     void refusesProposedAndStoredValues(String key, String value, String reason) {
@@ -39,6 +39,7 @@ class LockOutRulesTest {
     @ParameterizedTest
     @CsvSource({
         "max.connections, 1",
+        "sasl.mechanism.inter.broker.protocol, PLAIN",
         "max.connection.creation.rate, 1",
         "connections.max.idle.ms, -1",
         "sasl.enabled.mechanisms, 'PLAIN,GSSAPI,SCRAM-SHA-256'",

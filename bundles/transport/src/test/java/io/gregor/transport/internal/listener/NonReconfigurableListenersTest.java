@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.Role;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,50 +14,15 @@ class NonReconfigurableListenersTest {
     private static final String BEFORE = "PLAINTEXT://h:9092,EXT://h:9094,CONTROLLER://h:9093,SECOND://h:9095";
 
     @Test
-    void listenersOfClientsMayChange() {
-        NodeConfig after = config("PLAINTEXT://h:9092,OTHER://:9096,CONTROLLER://h:9093,SECOND://h:9095");
-
-        assertThatCode(() -> NonReconfigurableListeners.check(Role.BROKER, config(BEFORE), after))
-                .doesNotThrowAnyException();
-    }
-
-    @Test
-    void theInterBrokerListenerCannotBeMoved() {
-        refuses(Role.BROKER, config("PLAINTEXT://h:9097,CONTROLLER://h:9093,SECOND://h:9095"), "inter-broker listener");
-    }
-
-    @Test
-    void theInterBrokerListenerCannotBeAdvertisedElsewhere() {
-        NodeConfig after = config(BEFORE, "advertised.listeners", "PLAINTEXT://elsewhere:9092");
-
-        refuses(Role.BROKER, after, "advertised.listeners");
-    }
-
-    @Test
-    void theInterBrokerListenerKeepsItsProtocol() {
-        NodeConfig after = config(
-                BEFORE,
-                "listener.security.protocol.map",
-                "PLAINTEXT:SSL,EXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SECOND:PLAINTEXT",
-                "inter.broker.listener.name",
-                "PLAINTEXT");
-
-        refuses(Role.BROKER, after, "protocol");
-    }
-
-    @Test
     void aControllerListenerWhosePortTheVotersKnowCannotBeMoved() {
-        refuses(
-                Role.CONTROLLER,
-                config("PLAINTEXT://h:9092,CONTROLLER://h:9098,SECOND://h:9095"),
-                "controller.quorum.voters");
+        refuses(config("PLAINTEXT://h:9092,CONTROLLER://h:9098,SECOND://h:9095"), "controller.quorum.voters");
     }
 
     @Test
     void anotherControllerListenerMayChange() {
         NodeConfig after = config("PLAINTEXT://h:9092,CONTROLLER://h:9093,SECOND://h:9099");
 
-        assertThatCode(() -> NonReconfigurableListeners.check(Role.CONTROLLER, config(BEFORE), after))
+        assertThatCode(() -> NonReconfigurableListeners.check(config(BEFORE), after))
                 .doesNotThrowAnyException();
     }
 
@@ -68,13 +32,13 @@ class NonReconfigurableListenersTest {
         NodeConfig after =
                 config("PLAINTEXT://h:9092,CONTROLLER://h:9098,SECOND://h:9095", "controller.quorum.voters", "");
 
-        assertThatThrownBy(() -> NonReconfigurableListeners.check(Role.CONTROLLER, before, after))
+        assertThatThrownBy(() -> NonReconfigurableListeners.check(before, after))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("first of controller.listener.names");
     }
 
-    private static void refuses(Role role, NodeConfig after, String reason) {
-        assertThatThrownBy(() -> NonReconfigurableListeners.check(role, config(BEFORE), after))
+    private static void refuses(NodeConfig after, String reason) {
+        assertThatThrownBy(() -> NonReconfigurableListeners.check(config(BEFORE), after))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(reason);
     }

@@ -1,4 +1,4 @@
-package io.gregor.security.tls.internal;
+package io.gregor.internal.security;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,19 +8,19 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.SslConfigs;
 
 /**
  * Detects changed store files by their real path behind all links, file key, modification time and size. Immutable.
  *
  * @param files one stamp for each store that is a file
  */
-record StoreStamp(List<String> files) {
+public record StoreStamp(List<String> files) {
     /** Reads the current stamps. */
-    static StoreStamp of(Map<String, ?> settings) {
+    public static StoreStamp of(Map<String, ?> settings) {
         List<String> files = new ArrayList<>();
-        for (StoreKind kind : StoreKind.values()) {
-            String location = kind.location(settings);
-            if (location != null) {
+        for (String key : List.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG, SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)) {
+            if (settings.get(key) instanceof String location) {
                 files.add(stamp(location));
             }
         }
