@@ -28,6 +28,7 @@ final class EffectiveValues {
 
     private final ConfigLayers layers;
     private final ReconfigurableParts parts;
+    private final RememberedValues remembered;
     private Map<String, String> reasons = Map.of();
     private StoredValues applied = StoredValues.NONE;
     private volatile StoredValues stored = StoredValues.NONE;
@@ -38,6 +39,7 @@ final class EffectiveValues {
         this.layers = layers;
         this.parts = new ReconfigurableParts(layers);
         this.current = layers.start();
+        this.remembered = new RememberedValues(current);
     }
 
     StoredValues stored() {
@@ -113,6 +115,15 @@ final class EffectiveValues {
         return failed;
     }
 
+    /** Gives the parts the values that they need to reach the quorum. {@link #applyStored} replaces them. */
+    void applyRemembered() {
+        if (!remembered.values().equals(StoredValues.NONE)) {
+            parts.applyStored(remembered.values())
+                    .forEach((key, reason) ->
+                            LOGGER.info("a remembered value is not applied yet: key={} reason={}", key, reason));
+        }
+    }
+
     /** Applies as many as possible of the stored values that are not in effect yet. */
     void applyStored() {
         Map<String, String> unapplied = new TreeMap<>();
@@ -168,6 +179,7 @@ final class EffectiveValues {
         applied = applied.withKeysFrom(taken, stored);
         try {
             current = layers.read(applied);
+            remembered.update(applied, current);
         } catch (InvalidSettingsException refused) {
             LOGGER.warn("the applied dynamic values are not valid together: {}", refused.getMessage());
         }

@@ -77,6 +77,8 @@ final class Reconfiguration {
         values.add(part);
         if (hasImage) {
             values.applyStored();
+        } else {
+            values.applyRemembered();
         }
         part.known(values.current());
     }

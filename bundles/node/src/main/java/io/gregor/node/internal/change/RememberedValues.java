@@ -1,0 +1,123 @@
+package io.gregor.node.internal.change;
+
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A copy of the dynamic values without which a starting node could not reach the quorum, and so could not read them from
+ * the metadata log. Its file exists only while dynamic values change the first controller listener. It lies beside the
+ * metadata log, which holds the same secrets. Owned by the reconfiguration thread.
+ */
+final class RememberedValues {
+    static final String FILE_NAME = "controller-listener.properties";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(RememberedValues.class);
+    private static final String OF_CLUSTER = "cluster.";
+    private static final String OF_NODE = "node.";
+
+    /** The keys of all listeners, since they are only valid together. */
+    private static final Pattern KEYS = Pattern.compile(
+            "(advertised\\.)?listeners|(listener|ssl|sasl)\\..*|(controller|inter\\.broker)\\.listener\\.names?"
+                    + "|security\\.inter\\.broker\\.protocol|principal\\.builder\\.class|config\\.providers.*");
+
+    private final NodeConfig start;
+    private final Path file;
+    private StoredValues values = StoredValues.NONE;
+
+    /** Reads the file. Without a readable one, the node starts with its static configuration. */
+    RememberedValues(NodeConfig start) {
+        this.start = start;
+        file = start.metadataLogDir().resolve(FILE_NAME);
+        if (Files.exists(file)) {
+            try {
+                Map<String, String> lines = Utils.propsToStringMap(Utils.loadProps(file.toString()));
+                values = new StoredValues(
+                        Utils.entriesWithPrefix(lines, OF_CLUSTER), Utils.entriesWithPrefix(lines, OF_NODE));
+                LOGGER.info("the node reaches the quorum with dynamic values: file={} keys={}", file, values.keys());
+            } catch (IOException | IllegalArgumentException fault) {
+                LOGGER.warn(
+                        "the controller listener's dynamic values cannot be read: file={} reason={}",
+                        file,
+                        fault.toString());
+            }
+        }
+    }
+
+    StoredValues values() {
+        return values;
+    }
+
+    /** Writes or deletes the file if these values in effect call for it. The next call repeats a failed attempt. */
+    void update(StoredValues applied, NodeConfig current) {
+        List<String> keys =
+                applied.keys().stream().filter(KEYS.asMatchPredicate()).toList();
+        boolean isNeeded =
+                keys.stream().anyMatch(this::isSecurity) || !endpoints(current).equals(endpoints(start));
+        StoredValues next = isNeeded ? StoredValues.NONE.withKeysFrom(keys, applied) : StoredValues.NONE;
+        if (next.equals(values)) {
+            return;
+        }
+        try {
+            if (isNeeded) {
+                write(next);
+            } else {
+                Files.deleteIfExists(file);
+            }
+            values = next;
+        } catch (IOException fault) {
+            LOGGER.error(
+                    "the controller listener's dynamic values cannot be saved for the next start: file={}",
+                    file,
+                    fault);
+        }
+    }
+
+    private boolean isSecurity(String key) {
+        ListenerName first = start.controllerListeners().get(0);
+        SecurityProtocol protocol =
+                start.values().effectiveListenerSecurityProtocolMap().get(first);
+        return protocol != SecurityProtocol.PLAINTEXT
+                && Stream.of(first.configPrefix(), "ssl.", "sasl.").anyMatch(key::startsWith);
+    }
+
+    private List<Endpoint> endpoints(NodeConfig config) {
+        ListenerName first = start.controllerListeners().get(0);
+        return Stream.concat(
+                        config.listeners(Role.CONTROLLER).stream(),
+                        config.advertisedListeners(Role.CONTROLLER).stream())
+                .filter(endpoint -> ListenerName.normalised(endpoint.listener()).equals(first))
+                .toList();
+    }
+
+    private void write(StoredValues next) throws IOException {
+        Properties lines = new Properties();
+        next.cluster().forEach((key, value) -> lines.setProperty(OF_CLUSTER + key, value));
+        next.node().forEach((key, value) -> lines.setProperty(OF_NODE + key, value));
+        // Only its owner can read a temporary file.
+        Path temporary = Files.createTempFile(start.metadataLogDir(), FILE_NAME, ".tmp");
+        try {
+            try (OutputStream out = Files.newOutputStream(temporary)) {
+                lines.store(out, "A copy of dynamic values. Written by Gregor; see docs/controllers.md.");
+            }
+            Utils.flushFileIfExists(temporary);
+            Utils.atomicMoveWithFallback(temporary, file);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}
