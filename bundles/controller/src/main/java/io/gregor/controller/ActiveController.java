@@ -90,6 +90,7 @@ public final class ActiveController {
                 health,
                 feed,
                 channels,
+                quorum,
                 raft.client(),
                 credentials.tokenCache,
                 topicDefaults::current,

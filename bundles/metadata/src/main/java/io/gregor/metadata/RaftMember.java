@@ -1,11 +1,13 @@
 package io.gregor.metadata;
 
+import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.transport.BoundListeners;
@@ -13,11 +15,18 @@ import io.gregor.metadata.internal.OutgoingSecurity;
 import io.gregor.metadata.internal.OutgoingSettings;
 import io.gregor.metadata.internal.QuorumEndpoints;
 import io.gregor.metadata.internal.RaftNode;
+import io.gregor.metadata.internal.VoterAddress;
 import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.raft.Endpoints;
+import org.apache.kafka.metadata.ListenerInfo;
 import org.apache.kafka.raft.RaftManager;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -35,8 +44,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts Raft on a separate thread, then registers the services RaftManager, QuorumMember and the OutgoingSecurity
  * of connections to controllers. Shared: any thread; guarded by itself.
- *
- * <p>Raft reads the bound ports only at startup, so a later change of listeners does not affect it.
  */
 @Component(
         configurationPid = Configurations.METADATA,
@@ -54,8 +61,10 @@ public final class RaftMember implements QuorumMember {
     private final ServiceRegistrations services;
     private final OutgoingSecurity security;
     private final Thread starter;
+    private final QuorumEndpoints endpoints = new QuorumEndpoints();
     private volatile PluginClasses classes = Utils.class::getClassLoader;
-    private volatile @Nullable BoundListeners listeners;
+    private volatile Collection<Endpoint> listeners = List.of();
+    private volatile @Nullable VoterAddress address;
     private volatile @Nullable RaftNode raft;
 
     /** Stores the dependencies; {@link #activate} starts the work. */
@@ -99,10 +108,18 @@ public final class RaftMember implements QuorumMember {
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     void bindControllerListeners(BoundListeners bound) {
-        listeners = bound;
+        try {
+            listeners = ListenerInfo.create(bound.advertised())
+                    .withWildcardHostnamesResolved()
+                    .listeners()
+                    .values();
+            setEndpoints(listeners);
+        } catch (UnknownHostException e) {
+            faults.refuseStart(e.toString());
+        }
     }
 
-    /** Keeps the unbound listeners, because Raft announced their ports to the quorum at startup. */
+    /** Keeps the unbound listeners until others replace them. */
     void unbindControllerListeners(BoundListeners bound) {
         LOGGER.debug("controller listeners were unbound: {}", bound.advertised());
     }
@@ -134,9 +151,14 @@ public final class RaftMember implements QuorumMember {
     private void start() {
         try {
             RaftNode node =
-                    new RaftNode(config, identity, metrics, endpoints(), security, faults.fatal("raft manager"));
+                    new RaftNode(config, identity, metrics, endpoints.view(), security, faults.fatal("raft manager"));
             raft = node;
             node.start(health::ignoredStaticVoters);
+            if (config.roles().contains(Role.CONTROLLER)) {
+                address = node.address();
+                node.address().changed();
+                services.add(NodeReconfigurable.class, node.address());
+            }
             services.add(OutgoingSecurity.class, security);
             services.add(RaftManager.class, node);
             services.add(QuorumMember.class, this);
@@ -149,8 +171,22 @@ public final class RaftMember implements QuorumMember {
         }
     }
 
-    private Endpoints endpoints() throws IOException {
-        BoundListeners bound = listeners;
-        return bound == null ? Endpoints.empty() : QuorumEndpoints.of(bound);
+    @Override
+    public CompletableFuture<Void> advertise(Collection<Endpoint> advertised, long timeoutMs) {
+        VoterAddress own = Objects.requireNonNull(address, "only a controller has an address in the quorum");
+        setEndpoints(advertised);
+        return own.recorded(timeoutMs).whenComplete((recorded, fault) -> {
+            if (fault != null) {
+                setEndpoints(listeners);
+            }
+        });
+    }
+
+    private void setEndpoints(Collection<Endpoint> advertised) {
+        endpoints.set(advertised);
+        VoterAddress own = address;
+        if (own != null) {
+            own.changed();
+        }
     }
 }

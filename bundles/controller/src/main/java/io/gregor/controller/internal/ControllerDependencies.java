@@ -3,6 +3,7 @@ package io.gregor.controller.internal;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.MetadataHealth;
+import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import java.util.Map;
@@ -24,6 +25,7 @@ public record ControllerDependencies(
         MetadataHealth health,
         MetadataFeed feed,
         ControllerChannels channels,
+        QuorumMember quorum,
         RaftClient<ApiMessageAndVersion> raft,
         DelegationTokenCache tokens,
         Supplier<Map<String, Object>> topicDefaults,

@@ -67,8 +67,12 @@ final class ControllerRegistrar implements AutoCloseable {
                 incarnationId,
                 listeners);
         watch = new RegistrationWatch(nodeId, incarnationId);
+        // The old port stays open until the voter set has the new one too.
+        Reregistration.Watch known = (wanted, timeoutMs) -> watch.registered(wanted, timeoutMs)
+                .thenCompose(registered ->
+                        dependencies.quorum().advertise(wanted.listeners().values(), timeoutMs));
         registrar = new DeferredRegistration<>(
-                context, Role.CONTROLLER, ListenerRegistrar.class, new Reregistration(first, channel, watch));
+                context, Role.CONTROLLER, ListenerRegistrar.class, new Reregistration(first, channel, known));
     }
 
     /** Returns the publishers to install. The first one shuts the channel down when it is removed from the feed. */

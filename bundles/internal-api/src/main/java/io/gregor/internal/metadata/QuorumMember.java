@@ -1,5 +1,9 @@
 package io.gregor.internal.metadata;
 
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Endpoint;
+
 /**
  * This node's membership in the Raft quorum. A service of the metadata bundle, registered while the Raft client runs.
  * Shared: any thread.
@@ -11,4 +15,13 @@ public interface QuorumMember {
      * Further calls do nothing.
      */
     void leave();
+
+    /**
+     * Tells the quorum this controller's new endpoints. The leader of a dynamic quorum resigns if its address changes.
+     *
+     * @param advertised all endpoints, with real ports and non-empty hosts
+     * @return completes when the voter set has the address of the first controller listener; at once in a static quorum
+     *     and on an observer. After the timeout it fails, and the bound listeners are advertised again
+     */
+    CompletableFuture<Void> advertise(Collection<Endpoint> advertised, long timeoutMs);
 }

@@ -36,7 +36,9 @@ import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftManager;
+import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.TimingWheelExpirationService;
+import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KafkaRaftLog;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.Feature;
@@ -62,6 +64,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private final TimingWheelExpirationService expiration;
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final KafkaRaftClientDriver<ApiMessageAndVersion> driver;
+    private final VoterAddress address;
 
     /**
      * Opens the metadata log, which recovers it where needed, and builds the client; no thread of Raft runs yet.
@@ -96,7 +99,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                 OptionalInt.of(config.nodeId()),
                 identity.metadataDirectoryId(),
                 MetadataRecordSerde.INSTANCE,
-                channel,
+                new BootstrapFallback(channel, this::voters),
                 log,
                 time,
                 expiration,
@@ -108,6 +111,17 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                 Feature.KRAFT_VERSION.supportedVersionRange(),
                 quorum);
         driver = new KafkaRaftClientDriver<>(client, threadPrefix, explaining(fatal), logContext);
+        ReplicaKey self = ReplicaKey.of(config.nodeId(), identity.metadataDirectoryId());
+        address = new VoterAddress(client, self, channel.listenerName(), endpoints, this::voters);
+    }
+
+    private VoterSet voters() {
+        return LatestVoters.of(client);
+    }
+
+    /** This node's entry in the voter set. Use it after {@link #start}. */
+    public VoterAddress address() {
+        return address;
     }
 
     private KafkaRaftLog openLog(NodeConfig config) {

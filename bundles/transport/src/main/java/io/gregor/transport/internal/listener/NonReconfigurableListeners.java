@@ -3,28 +3,21 @@ package io.gregor.transport.internal.listener;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ListenerName;
-import org.apache.kafka.network.SocketServerConfigs;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.raft.QuorumConfig;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses changes of the listeners that other nodes connect to. Their addresses and protocols must stay while the node
- * runs, because those nodes would not learn the new ones. Immutable.
+ * Refuses those changes of a controller's listeners that other nodes would not learn. They take the name and protocol
+ * from their files, and in a static quorum the address too. Immutable.
  */
 final class NonReconfigurableListeners {
-    /**
-     * A listener that cannot change.
-     *
-     * @param reason which nodes rely on it, and what the operator can do instead
-     */
-    private record Fixed(ListenerName name, String reason) {}
+    private static final String RESTART = "change it in server.properties of all nodes and restart";
 
     private NonReconfigurableListeners() {}
 
@@ -34,75 +27,40 @@ final class NonReconfigurableListeners {
      * @throws ConfigException if it changes or removes a listener that other nodes rely on
      */
     static void check(NodeConfig before, NodeConfig after) {
-        Role role = Role.CONTROLLER;
-        for (Fixed fixed : ofController(before)) {
-            checkSame(SocketServerConfigs.LISTENERS_CONFIG, fixed, before.listeners(role), after.listeners(role));
-            checkSame(
-                    SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG,
-                    fixed,
-                    before.advertisedListeners(role),
-                    after.advertisedListeners(role));
+        ListenerName first = before.controllerListeners().get(0);
+        if (!first.equals(after.controllerListeners().get(0))
+                || !protocol(first, before).equals(protocol(first, after))) {
+            throw new ConfigException("listener=" + first.value() + " must stay the first of controller.listener.names"
+                    + " and keep its protocol, since nodes take both from their files: " + RESTART);
         }
-    }
-
-    /** Brokers use the first controller listener. Controllers use the one whose port is in the list of voters. */
-    private static List<Fixed> ofController(NodeConfig config) {
-        List<Fixed> fixed = new ArrayList<>();
-        InetSocketAddress voter = QuorumConfig.parseVoterConnections(new QuorumConfig(config.values()).voters())
-                .get(config.nodeId());
-        ListenerName first = config.controllerListeners().get(0);
-        for (Endpoint endpoint : config.advertisedListeners(Role.CONTROLLER)) {
+        InetSocketAddress voter = QuorumConfig.parseVoterConnections(new QuorumConfig(before.values()).voters())
+                .get(before.nodeId());
+        for (Endpoint endpoint : before.advertisedListeners(Role.CONTROLLER)) {
             ListenerName name = ListenerName.normalised(endpoint.listener());
-            if (voter != null && voter.getPort() == endpoint.port()) {
-                fixed.add(new Fixed(
-                        name,
-                        "the quorum reaches this controller at its port, " + QuorumConfig.QUORUM_VOTERS_CONFIG
-                                + " has it: change both in server.properties of all nodes and restart"));
-            } else if (name.equals(first)) {
-                fixed.add(new Fixed(
-                        name,
-                        "it is the first of controller.listener.names, where nodes reach this controller: change it in"
-                                + " server.properties and restart"));
+            boolean isFixed = voter != null && (voter.getPort() == endpoint.port() || name.equals(first));
+            if (isFixed && !addresses(name, before).equals(addresses(name, after))) {
+                throw new ConfigException("listener=" + name.value() + " cannot change its address or protocol, since "
+                        + QuorumConfig.QUORUM_VOTERS_CONFIG + " makes the quorum static: " + RESTART
+                        + ", or use a dynamic quorum (docs/controllers.md)");
             }
         }
-        return fixed;
     }
 
-    private static void checkSame(String key, Fixed fixed, List<Endpoint> before, List<Endpoint> after) {
-        Optional<Endpoint> old = named(fixed.name(), before);
-        Optional<Endpoint> next = named(fixed.name(), after);
-        if (old.isEmpty()) {
-            return;
-        }
-        if (next.isEmpty()) {
-            throw new ConfigException(
-                    key, words(after), fixed.name().value() + " cannot be removed: " + fixed.reason());
-        }
-        boolean isSame = old.get().port() == next.get().port()
-                && old.get().securityProtocol() == next.get().securityProtocol()
-                && Objects.equals(host(old.get()), host(next.get()));
-        if (!isSame) {
-            throw new ConfigException(
-                    key,
-                    words(after),
-                    fixed.name().value() + " cannot change its address or protocol: " + fixed.reason());
-        }
+    private static List<SecurityProtocol> protocol(ListenerName name, NodeConfig config) {
+        return endpoints(name, config).map(Endpoint::securityProtocol).toList();
     }
 
-    private static Optional<Endpoint> named(ListenerName name, List<Endpoint> endpoints) {
-        return endpoints.stream()
-                .filter(endpoint -> ListenerName.normalised(endpoint.listener()).equals(name))
-                .findFirst();
-    }
-
-    private static @Nullable String host(Endpoint endpoint) {
-        return endpoint.host() == null || endpoint.host().isBlank() ? null : endpoint.host();
-    }
-
-    private static List<String> words(List<Endpoint> endpoints) {
-        return endpoints.stream()
-                .map(endpoint ->
-                        endpoint.listener() + "://" + Objects.toString(endpoint.host(), "") + ":" + endpoint.port())
+    private static List<String> addresses(ListenerName name, NodeConfig config) {
+        return endpoints(name, config)
+                .map(one -> one.securityProtocol() + "://" + Objects.toString(one.host(), "") + ":" + one.port())
                 .toList();
+    }
+
+    /** The configured and the advertised endpoint of a listener. */
+    private static Stream<Endpoint> endpoints(ListenerName name, NodeConfig config) {
+        return Stream.concat(
+                        config.listeners(Role.CONTROLLER).stream(),
+                        config.advertisedListeners(Role.CONTROLLER).stream())
+                .filter(endpoint -> ListenerName.normalised(endpoint.listener()).equals(name));
     }
 }

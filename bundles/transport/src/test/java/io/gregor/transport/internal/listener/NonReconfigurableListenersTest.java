@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NonReconfigurableListenersTest {
     private static final String BEFORE = "PLAINTEXT://h:9092,EXT://h:9094,CONTROLLER://h:9093,SECOND://h:9095";
@@ -27,10 +29,25 @@ class NonReconfigurableListenersTest {
     }
 
     @Test
-    void theFirstControllerListenerStaysWhenVotersAreFoundInTheLog() {
+    void theFirstControllerListenerMovesInADynamicQuorum() {
         NodeConfig before = config(BEFORE, "controller.quorum.voters", "");
         NodeConfig after =
                 config("PLAINTEXT://h:9092,CONTROLLER://h:9098,SECOND://h:9095", "controller.quorum.voters", "");
+
+        assertThatCode(() -> NonReconfigurableListeners.check(before, after)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '=',
+            value = {
+                "controller.listener.names=SECOND,CONTROLLER",
+                "listeners=PLAINTEXT://h:9092,SECOND://h:9095",
+                "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,EXT:PLAINTEXT,CONTROLLER:SSL,SECOND:PLAINTEXT"
+            })
+    void theFirstControllerListenerKeepsItsNameAndProtocolInADynamicQuorum(String key, String value) {
+        NodeConfig before = config(BEFORE, "controller.quorum.voters", "");
+        NodeConfig after = config(BEFORE, "controller.quorum.voters", "", key, value);
 
         assertThatThrownBy(() -> NonReconfigurableListeners.check(before, after))
                 .isInstanceOf(ConfigException.class)
