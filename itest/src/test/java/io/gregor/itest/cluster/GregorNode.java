@@ -32,6 +32,7 @@ public final class GregorNode implements ClusterNode {
         String file = distribution.get().resolve("config").resolve(config).toString();
         List<String> arguments = new ArrayList<>(List.of(
                 "format", "-t", Cluster.ID, "-c", file, "--home", spec.home().toString()));
+        arguments.addAll(spec.formatOptions());
         spec.settings().forEach(setting -> arguments.addAll(List.of("--override", setting)));
         Finished formatted = GregorProcess.gregor(distribution.get(), spec.home(), arguments.toArray(String[]::new));
         assertThat(formatted.status()).as(formatted.output()).isZero();

@@ -9,8 +9,18 @@ import java.util.stream.Stream;
  *
  * @param port the plaintext port of a broker's clients, or the controller's port
  * @param settings a complete configuration as {@code key=value}; of two values for a key the later is in effect
+ * @param formatOptions more arguments of the command that formats the log directories
  */
-public record NodeSpec(int id, Path home, int port, List<Path> logDirs, List<String> settings) {
+public record NodeSpec(
+        int id, Path home, int port, List<Path> logDirs, List<String> settings, List<String> formatOptions) {
+    public NodeSpec(int id, Path home, int port, List<Path> logDirs, List<String> settings) {
+        this(id, home, port, logDirs, settings, List.of());
+    }
+
+    public NodeSpec formattedWith(String... options) {
+        return new NodeSpec(id, home, port, logDirs, settings, List.of(options));
+    }
+
     /** Whether the node is a controller and no broker. */
     public boolean isController() {
         return id >= Cluster.CONTROLLER;
@@ -32,6 +42,7 @@ public record NodeSpec(int id, Path home, int port, List<Path> logDirs, List<Str
                 home,
                 port,
                 logDirs,
-                Stream.concat(settings.stream(), more.stream()).toList());
+                Stream.concat(settings.stream(), more.stream()).toList(),
+                formatOptions);
     }
 }
