@@ -27,8 +27,8 @@ final class ClassArchive {
 
     /** Writes the archive if the start script has requested one. A failure is only logged. */
     static void writeIfAsked() {
-        String asked = System.getProperty("gregor.class.archive");
-        if (asked == null || Files.exists(Path.of(asked))) {
+        String asked = System.getProperty("gregor.class.archive", "");
+        if (asked.isEmpty() || Files.exists(Path.of(asked))) {
             return;
         }
         try {
