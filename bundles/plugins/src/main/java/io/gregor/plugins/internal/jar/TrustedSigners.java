@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.security.CodeSigner;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.Timestamp;
+import java.security.cert.CertPath;
 import java.security.cert.CertPathValidator;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
@@ -20,10 +22,14 @@ import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Validates signers against the certificates of a truststore. Immutable. */
 final class TrustedSigners {
+    private static final String TIME_STAMPING = "1.3.6.1.5.5.7.3.8";
+
     private final Set<X509Certificate> certificates;
 
     private TrustedSigners(Set<X509Certificate> certificates) {
@@ -64,15 +70,41 @@ final class TrustedSigners {
     }
 
     /**
-     * Whether the signer's certificate is trusted, directly or through its chain. Uses the signature's timestamp, if
-     * any.
+     * Whether the signer's certificate is trusted, directly or through its chain. It must be valid now, or at the time
+     * of a timestamp of a trusted authority.
      */
     boolean trusts(CodeSigner signer) {
-        Instant when = signer.getTimestamp() == null
-                ? Instant.now()
-                : signer.getTimestamp().getTimestamp().toInstant();
+        Timestamp stamp = signer.getTimestamp();
+        return trusts(signer.getSignerCertPath(), Instant.now())
+                || (stamp != null
+                        && isAuthority(stamp.getSignerCertPath())
+                        && trusts(
+                                signer.getSignerCertPath(), stamp.getTimestamp().toInstant()));
+    }
+
+    /** The JDK verifies the signature of a timestamp, but not who made it. */
+    private boolean isAuthority(CertPath chain) {
+        try {
+            List<String> usages = ((X509Certificate) chain.getCertificates().get(0)).getExtendedKeyUsage();
+            return usages != null
+                    && usages.contains(TIME_STAMPING)
+                    && (trusts(chain, Instant.now()) || ofJdk().trusts(chain, Instant.now()));
+        } catch (GeneralSecurityException unusable) {
+            return false;
+        }
+    }
+
+    /** The public roots, which vouch only for timestamps here. */
+    private static TrustedSigners ofJdk() throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init((KeyStore) null);
+        return new TrustedSigners(
+                new HashSet<>(List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers())));
+    }
+
+    private boolean trusts(CertPath chain, Instant when) {
         List<X509Certificate> path = new ArrayList<>();
-        for (Certificate certificate : signer.getSignerCertPath().getCertificates()) {
+        for (Certificate certificate : chain.getCertificates()) {
             if (!(certificate instanceof X509Certificate x509)) {
                 return false;
             }

@@ -12,7 +12,15 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSigner;
+import java.security.KeyStore;
+import java.security.Timestamp;
+import java.security.cert.CertPath;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +179,35 @@ class SignatureRuleTest {
         assertThat(SignatureRule.of(Map.of("gregor.config.file", file.toString())::get)
                         .fault())
                 .startsWith(line);
+    }
+
+    @Test
+    void onlyTheTimestampOfATrustedAuthorityKeepsAnExpiredSignerValid() throws Exception {
+        keytool(
+                "own.p12",
+                "-genkeypair -alias old -keyalg EC -dname CN=old -signer ca -startdate -20d -validity 10".split(" "));
+        keytool(
+                "own.p12",
+                "-genkeypair -alias tsa -keyalg EC -dname CN=tsa -signer ca -ext eku:c=timeStamping".split(" "));
+        keytool(
+                "own.p12",
+                "-genkeypair -alias stranger -keyalg EC -dname CN=stranger -ext eku:c=timeStamping".split(" "));
+        TrustedSigners trusted = TrustedSigners.read(keys.resolve("ca.pem"), "PEM", null);
+
+        assertThat(trusted.trusts(stamped("old", "tsa"))).isTrue();
+        assertThat(trusted.trusts(stamped("old", "stranger"))).isFalse();
+        assertThat(trusted.trusts(stamped("old", "dev"))).isFalse();
+        assertThat(trusted.trusts(stamped("dev", "stranger"))).isTrue();
+    }
+
+    private static CodeSigner stamped(String signer, String authority) throws Exception {
+        return new CodeSigner(
+                chain(signer), new Timestamp(Date.from(Instant.now().minus(Duration.ofDays(15))), chain(authority)));
+    }
+
+    private static CertPath chain(String alias) throws Exception {
+        KeyStore store = KeyStore.getInstance(keys.resolve("own.p12").toFile(), PASSWORD.toCharArray());
+        return CertificateFactory.getInstance("X.509").generateCertPath(List.of(store.getCertificateChain(alias)));
     }
 
     private SignatureRule trusting() {
