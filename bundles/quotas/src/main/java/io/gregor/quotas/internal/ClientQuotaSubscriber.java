@@ -57,7 +57,7 @@ public final class ClientQuotaSubscriber implements MetadataSubscriber {
         all.addAll(image.clientQuotas().entities().keySet());
         apply(all, image.clientQuotas());
         for (ClientQuotaType type : ClientQuotaType.values()) {
-            quotas.manager(type).updateQuotaMetricConfigs();
+            quotas.update(type, ClientQuotaManager::updateQuotaMetricConfigs);
         }
         if (replication != null) {
             replication.begin(image.configs());
@@ -98,11 +98,8 @@ public final class ClientQuotaSubscriber implements MetadataSubscriber {
             if (type == null) {
                 LOGGER.warn("a quota is not known, and has no effect: key={} entity={}", key, entity.entries());
             } else if (value == null || !value.equals(before.get(key))) {
-                quotas.manager(type)
-                        .updateQuota(
-                                user(entity),
-                                client(entity),
-                                Optional.ofNullable(value).map(Quota::upperBound));
+                Optional<Quota> quota = Optional.ofNullable(value).map(Quota::upperBound);
+                quotas.update(type, manager -> manager.updateQuota(user(entity), client(entity), quota));
                 touched.add(type);
             }
         }

@@ -6,8 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.ToIntFunction;
+import java.util.function.Consumer;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.Time;
@@ -17,19 +16,16 @@ import org.apache.kafka.server.quota.ClientQuotaType;
 import org.apache.kafka.server.quota.ControllerMutationQuota;
 import org.apache.kafka.server.quota.QuotaFactory.QuotaManagers;
 import org.apache.kafka.server.quota.ThrottleCallback;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Kafka's client quota managers of one role. If the {@code client.quota.callback.class} throws, the request is served
  * without a limit. Shared: any thread.
  */
 public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseable {
-    private static final Logger LOGGER = LoggerFactory.getLogger(ManagedQuotas.class);
 
     private final QuotaManagers managers;
     private final Map<ClientQuotaType, ThrottledClients> throttled = new EnumMap<>(ClientQuotaType.class);
-    private final AtomicBoolean failing = new AtomicBoolean();
+    private final CallbackFaults faults;
 
     /**
      * Takes ownership of the managers, which must be unused.
@@ -40,9 +36,15 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
      */
     public ManagedQuotas(QuotaManagers managers, Metrics metrics, String threadPrefix, Time time) {
         this.managers = managers;
+        this.faults = new CallbackFaults(time);
         for (ClientQuotaType type : ClientQuotaType.values()) {
-            throttled.put(type, ThrottledClients.of(manager(type), type, metrics, threadPrefix, time));
+            throttled.put(type, ThrottledClients.of(manager(type), type, metrics, threadPrefix, time, faults));
         }
+    }
+
+    /** Changes a manager. A fault of the callback ends only this change. */
+    void update(ClientQuotaType type, Consumer<ClientQuotaManager> change) {
+        faults.run(() -> change.accept(manager(type)));
     }
 
     ClientQuotaManager manager(ClientQuotaType type) {
@@ -62,31 +64,22 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     @Override
     public int record(ClientQuotaType type, RequestContext who, double value, long nowMs) {
         return limits(type)
-                ? ask(manager -> manager.recordAndGetThrottleTimeMs(session(who), who.clientId(), value, nowMs), type)
+                ? faults.call(
+                        () -> manager(type).recordAndGetThrottleTimeMs(session(who), who.clientId(), value, nowMs), 0)
                 : 0;
     }
 
     @Override
     public void recordNoThrottle(ClientQuotaType type, RequestContext who, double value) {
         if (limits(type)) {
-            ask(
-                    manager -> {
-                        manager.recordNoThrottle(session(who), who.clientId(), value);
-                        return 0;
-                    },
-                    type);
+            faults.run(() -> manager(type).recordNoThrottle(session(who), who.clientId(), value));
         }
     }
 
     @Override
     public void unrecord(ClientQuotaType type, RequestContext who, double value, long nowMs) {
         if (limits(type)) {
-            ask(
-                    manager -> {
-                        manager.unrecordQuotaSensor(session(who), who.clientId(), value, nowMs);
-                        return 0;
-                    },
-                    type);
+            faults.run(() -> manager(type).unrecordQuotaSensor(session(who), who.clientId(), value, nowMs));
         }
     }
 
@@ -99,12 +92,9 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
 
     @Override
     public double maxValueInWindow(ClientQuotaType type, RequestContext who) {
-        try {
-            return limits(type) ? manager(type).maxValueInQuotaWindow(session(who), who.clientId()) : Double.MAX_VALUE;
-        } catch (RuntimeException fault) {
-            failed(fault);
-            return Double.MAX_VALUE;
-        }
+        return limits(type)
+                ? faults.call(() -> manager(type).maxValueInQuotaWindow(session(who), who.clientId()), Double.MAX_VALUE)
+                : Double.MAX_VALUE;
     }
 
     @Override
@@ -112,7 +102,9 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
         if (!limits(ClientQuotaType.CONTROLLER_MUTATION)) {
             return ControllerMutationQuota.UNBOUNDED_CONTROLLER_MUTATION_QUOTA;
         }
-        return managers.controllerMutation().newQuotaFor(session(who), who.header, (short) strictSince);
+        return faults.call(
+                () -> managers.controllerMutation().newQuotaFor(session(who), who.header, (short) strictSince),
+                ControllerMutationQuota.UNBOUNDED_CONTROLLER_MUTATION_QUOTA);
     }
 
     @Override
@@ -142,27 +134,6 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     public void close() {
         throttled.values().forEach(ThrottledClients::close);
         managers.shutdown();
-    }
-
-    private int ask(ToIntFunction<ClientQuotaManager> question, ClientQuotaType type) {
-        try {
-            int throttleTimeMs = question.applyAsInt(manager(type));
-            if (failing.get()) {
-                failing.set(false);
-            }
-            return throttleTimeMs;
-        } catch (RuntimeException fault) {
-            failed(fault);
-            return 0;
-        }
-    }
-
-    private void failed(RuntimeException fault) {
-        if (!failing.getAndSet(true)) {
-            LOGGER.error(
-                    "quota check failed: clients are not limited until it succeeds again; see client.quota.callback.class",
-                    fault);
-        }
     }
 
     private static Session session(RequestContext who) {

@@ -31,6 +31,7 @@ final class ThrottledClients implements AutoCloseable {
     private final ClientQuotaManager manager;
     private final String threadName;
     private final Time time;
+    private final CallbackFaults faults;
     private final Set<ThrottledClient> throttled = ConcurrentHashMap.newKeySet();
     private final Semaphore queued = new Semaphore(0);
     private volatile boolean isClosed;
@@ -40,7 +41,8 @@ final class ThrottledClients implements AutoCloseable {
     @GuardedBy("this")
     private @Nullable Thread reaper;
 
-    private ThrottledClients(ClientQuotaManager manager, String threadName, Time time) {
+    private ThrottledClients(ClientQuotaManager manager, String threadName, Time time, CallbackFaults faults) {
+        this.faults = faults;
         this.manager = manager;
         this.time = time;
         this.threadName = threadName;
@@ -48,7 +50,12 @@ final class ThrottledClients implements AutoCloseable {
 
     /** Stops the reaper of a manager that has not throttled a client yet, and takes over its work. */
     static ThrottledClients of(
-            ClientQuotaManager manager, ClientQuotaType type, Metrics metrics, String threadPrefix, Time time) {
+            ClientQuotaManager manager,
+            ClientQuotaType type,
+            Metrics metrics,
+            String threadPrefix,
+            Time time,
+            CallbackFaults faults) {
         QuotaType kafkaType = kafkaType(type);
         manager.shutdown();
         // shutdown() wakes Kafka's reaper with a dummy entry, whose removal lowers queue-size by one. The reaper may
@@ -61,7 +68,7 @@ final class ThrottledClients implements AutoCloseable {
             }
             queueSize.record(1);
         }
-        return new ThrottledClients(manager, threadPrefix + "ThrottledChannelReaper-" + kafkaType, time);
+        return new ThrottledClients(manager, threadPrefix + "ThrottledChannelReaper-" + kafkaType, time, faults);
     }
 
     private static QuotaType kafkaType(ClientQuotaType type) {
@@ -78,7 +85,11 @@ final class ThrottledClients implements AutoCloseable {
             KafkaPrincipal user, Session session, String clientId, int throttleTimeMs, ThrottleCallback callback) {
         ThrottledClient one = new ThrottledClient(
                 user, clientId, bound(user, clientId), time.hiResClockMs() + throttleTimeMs, callback);
-        manager.throttle(clientId, session, one, throttleTimeMs);
+        if (!faults.run(() -> manager.throttle(clientId, session, one, throttleTimeMs))) {
+            one.startThrottling();
+            one.end();
+            return;
+        }
         throttled.add(one);
         if (one.isOver.get()) {
             throttled.remove(one);
@@ -144,7 +155,7 @@ final class ThrottledClients implements AutoCloseable {
     }
 
     private double bound(KafkaPrincipal user, String clientId) {
-        return manager.quota(user, clientId).bound();
+        return faults.call(() -> manager.quota(user, clientId).bound(), Double.MAX_VALUE);
     }
 
     /** One client, throttled until the reaper or a quota change unthrottles it. Shared: any thread. */
