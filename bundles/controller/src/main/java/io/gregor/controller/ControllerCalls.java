@@ -9,10 +9,14 @@ import io.gregor.internal.request.AsyncResponses;
 import io.gregor.internal.request.Metered;
 import io.gregor.internal.security.TokenRequests;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.controller.ControllerRequestContext;
@@ -101,6 +105,25 @@ public final class ControllerCalls {
     /** Whether a broker forwarded the request, and so has already run the broker-side checks. */
     static boolean isForwarded(Request request) {
         return request.context() instanceof ForwardedContext;
+    }
+
+    /**
+     * Whether a broker has checked the change of these resources: it forwarded the request, or changes its own config.
+     * Its client id is then its node id, and it must have the right that forwarding takes.
+     */
+    boolean isCheckedByBroker(Request request, Set<ConfigResource> resources) {
+        ConfigResource own = new ConfigResource(
+                ConfigResource.Type.BROKER, String.valueOf(request.context().clientId()));
+        return isForwarded(request)
+                || (!own.isDefault()
+                        && resources.equals(Set.of(own))
+                        && authorization.isAllowed(
+                                request.context(),
+                                AclOperation.CLUSTER_ACTION,
+                                ResourceType.CLUSTER,
+                                Resource.CLUSTER_NAME,
+                                false,
+                                false));
     }
 
     /** Whether this client may send delegation token requests, either forwarded or over its own connection. */

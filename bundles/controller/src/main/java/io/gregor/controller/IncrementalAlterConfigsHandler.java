@@ -110,7 +110,7 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler {
                             ControllerCalls.context(request),
                             operations,
                             isDryRun,
-                            ControllerCalls.isForwarded(request));
+                            alteration.calls().isCheckedByBroker(request, changes.keySet()));
         }
 
         @Override

@@ -164,6 +164,9 @@ class PartitionsMoveBetweenDirectoriesIT {
             write("before", partition, "k", "v");
         }
 
+        assertThat(node.shell("config:set cordoned.log.dirs=" + directory(2)).status())
+                .isZero();
+        configure("cordoned.log.dirs", "");
         configure("cordoned.log.dirs", directory(2));
 
         assertThat(node.shell("log-dir:list state=cordoned").output()).contains(directory(2));
