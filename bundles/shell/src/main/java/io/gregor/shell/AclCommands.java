@@ -1,12 +1,15 @@
 package io.gregor.shell;
 
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.security.AclHosts;
 import io.gregor.shell.internal.AclCheck;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.Table;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -29,23 +32,36 @@ public final class AclCommands {
     private static final Syntax LIST = Syntax.of(AclCommands.class, "acl", "list");
     private static final Syntax TEST = Syntax.of(AclCommands.class, "acl", "test");
 
+    /** This filter compares addresses, because IPv6 has several spellings for one. */
+    private static final String HOST = "host=";
+
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Authorization> authorizations = List.of();
 
     @Descriptor("the ACLs that this node applies")
     @Arguments(Table.FILTERS)
     public String list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+        List<String> filters = new ArrayList<>();
+        List<AclBinding> acls = new ArrayList<>();
+        List<String> words = LIST.read(typed).from(0);
+        acls(authorizer(), AclBindingFilter.ANY).forEach(acls::add);
+        for (String filter : words) {
+            if (filter.toLowerCase(Locale.ROOT).startsWith(HOST)) {
+                String host = AclHosts.canonical(filter.substring(HOST.length()));
+                acls.removeIf(acl -> !AclHosts.canonical(acl.entry().host()).equalsIgnoreCase(host));
+            } else {
+                filters.add(filter);
+            }
+        }
         Table table = new Table("RESOURCE", "PATTERN", "NAME", "PRINCIPAL", "HOST", "OPERATION", "PERMISSION");
-        acls(authorizer(), AclBindingFilter.ANY)
-                .forEach(acl -> table.add(
-                        acl.pattern().resourceType(),
-                        acl.pattern().patternType(),
-                        acl.pattern().name(),
-                        acl.entry().principal(),
-                        acl.entry().host(),
-                        acl.entry().operation(),
-                        acl.entry().permissionType()));
+        acls.forEach(acl -> table.add(
+                acl.pattern().resourceType(),
+                acl.pattern().patternType(),
+                acl.pattern().name(),
+                acl.entry().principal(),
+                acl.entry().host(),
+                acl.entry().operation(),
+                acl.entry().permissionType()));
         return table.matching(filters).draw();
     }
 

@@ -47,6 +47,16 @@ class AclCommandsTest {
     }
 
     @Test
+    void findsAnIpv6HostByAnySpelling() {
+        add("full", PatternType.LITERAL, "User:a", "0:0:0:0:0:0:0:1", AclOperation.READ, AclPermissionType.ALLOW);
+        add("short", PatternType.LITERAL, "User:a", "::1", AclOperation.READ, AclPermissionType.ALLOW);
+
+        for (String filter : List.of("host=::1", "HOST=[::1]", "host=0:0:0:0:0:0:0:1")) {
+            assertThat(commands.list(filter)).contains("full", "short").doesNotContain("ord");
+        }
+    }
+
+    @Test
     void saysByWhichRightsSomethingIsAllowedOrDenied() {
         assertThat(commands.test(SESSION, "User:alice", "read", "topic:orders"))
                 .isEqualTo("allowed: User:alice READ on topic:orders\n"

@@ -120,6 +120,15 @@ class ServiceEnvironmentIT {
     }
 
     @Test
+    void aBundleIsStartedByItsName() throws Exception {
+        assertThat(run(shell + " felix:start io.gregor.shell").status()).isZero();
+
+        Result unknown = run(shell + " felix:start nothing");
+        assertThat(unknown.status()).isOne();
+        assertThat(unknown.errors()).hasLineCount(1).contains("no bundle with number or name=nothing");
+    }
+
+    @Test
     void theFrameworksCommandsHaveHelp() throws Exception {
         assertThat(run(shell + " felix:stop 0 --help").output()).startsWith("felix:stop");
     }

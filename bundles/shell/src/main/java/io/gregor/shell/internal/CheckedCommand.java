@@ -1,9 +1,11 @@
 package io.gregor.shell.internal;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
+import org.osgi.framework.Bundle;
 
 /** Wraps a command of any bundle: answers {@code --help}, and refuses arguments that do not fit. Immutable. */
 final class CheckedCommand implements Function {
@@ -35,14 +37,31 @@ final class CheckedCommand implements Function {
             return page.map(CommandHelp::text).orElse(name + " has no help text");
         }
         try {
-            return command.execute(
-                    session, options.map(own -> own.checked(arguments)).orElse(arguments));
+            List<Object> checked =
+                    new ArrayList<>(options.map(own -> own.checked(arguments)).orElse(arguments));
+            if (name.equals("felix:start")) {
+                checked.replaceAll(word -> bundleNumber(session, word));
+            }
+            return command.execute(session, checked);
         } catch (IllegalArgumentException refused) {
             if (String.valueOf(refused.getMessage()).startsWith(NO_METHOD)) {
                 throw new UsageException(
                         "the arguments do not fit command=" + name + "; help " + name + " shows details");
             }
             throw refused;
+        }
+    }
+
+    /** Unlike Felix's other commands, {@code start} takes no name. An option or a URL stays as it is. */
+    private static Object bundleNumber(CommandSession session, Object word) {
+        if (!String.valueOf(word).matches("\\w[\\w.-]*")) {
+            return word;
+        }
+        try {
+            return String.valueOf(((Bundle) session.convert(Bundle.class, word.toString())).getBundleId());
+        } catch (IllegalArgumentException unknown) {
+            throw new IllegalArgumentException(
+                    "no bundle with number or name=" + word + ", felix:lb -s lists them", unknown);
         }
     }
 }

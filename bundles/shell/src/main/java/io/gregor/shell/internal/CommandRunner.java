@@ -1,5 +1,7 @@
 package io.gregor.shell.internal;
 
+import java.io.FilterOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -52,13 +54,16 @@ public final class CommandRunner implements CommandLine {
 
     @Override
     public int run(List<String> arguments, Caller caller, OutputStream output, OutputStream errors) {
+        WatchedOutput watched = new WatchedOutput(errors);
         try (PrintStream out = new PrintStream(output, false, StandardCharsets.UTF_8);
-                PrintStream err = new PrintStream(errors, false, StandardCharsets.UTF_8);
+                PrintStream err = new PrintStream(watched, false, StandardCharsets.UTF_8);
                 CommandSession session = processor.createSession(InputStream.nullInputStream(), out, err)) {
             session.put("SCOPE", NO_SCOPE);
             session.put(CommandSession.OPTION_NO_GLOB, true);
             caller.enter(session);
-            return execute(session, arguments, out, err);
+            int status = execute(session, arguments, out, err);
+            // Felix's commands print their errors and return normally.
+            return status == 0 && watched.isWritten && arguments.get(0).strip().startsWith("felix:") ? FAILED : status;
         }
     }
 
@@ -158,5 +163,25 @@ public final class CommandRunner implements CommandLine {
             return message;
         }
         return String.valueOf(failed instanceof InvocationTargetException ? failed.getCause() : failed);
+    }
+
+    /** Remembers whether anything was written. */
+    private static final class WatchedOutput extends FilterOutputStream {
+        private volatile boolean isWritten;
+
+        WatchedOutput(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            isWritten = true;
+            out.write(bytes, offset, length);
+        }
     }
 }

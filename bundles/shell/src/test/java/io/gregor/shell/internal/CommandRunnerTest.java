@@ -262,6 +262,14 @@ class CommandRunnerTest {
     }
 
     @Test
+    void aFrameworkCommandThatPrintsAnErrorFails() {
+        add("felix", samples, "warn");
+
+        assertThat(run("felix:warn")).isEqualTo("1 warned\n");
+        assertThat(run("sample:warn")).isEqualTo("0 warned\n");
+    }
+
+    @Test
     void aPluginMayParseItsOwnOptions() {
         assertThat(run("sample:list", "-h", "host", "--json")).isEqualTo("0 -h+host+--json\n");
     }
