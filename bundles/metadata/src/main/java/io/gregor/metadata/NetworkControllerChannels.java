@@ -1,6 +1,7 @@
 package io.gregor.metadata;
 
 import io.gregor.internal.metadata.ControllerChannels;
+import io.gregor.internal.metadata.ControllerConnections;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
@@ -11,6 +12,7 @@ import io.gregor.metadata.internal.DeferredControllerChannel;
 import io.gregor.metadata.internal.OutgoingSecurity;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.RaftManager;
 import org.apache.kafka.server.RaftControllerNodeProvider;
@@ -28,7 +30,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
  * Shared: any thread.
  */
 @Component
-public final class NetworkControllerChannels implements ControllerChannels {
+public final class NetworkControllerChannels implements ControllerChannels, ControllerConnections {
     private final NodeConfig config;
     private final Metrics metrics;
     private final OutgoingSecurity security;
@@ -73,6 +75,11 @@ public final class NetworkControllerChannels implements ControllerChannels {
 
     /** Does nothing: after the start, the channels retry as they do for any other controller. */
     void unbindOpen(ListenersOpen closed) {}
+
+    @Override
+    public ChannelBuilder channelBuilder() {
+        return security.channels();
+    }
 
     @Override
     public NodeToControllerChannelManager channel(Role role, String name, long retryTimeoutMs) {

@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.metrics.Metrics;
@@ -28,7 +27,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /**
  * A blocking connection on Kafka's selector, which does TLS and SASL. Kafka's network client cannot send an API key
- * that it does not know. It logs nothing, because the caller reports failures. Owned by the thread of the call.
+ * that it does not know. The selector logs nothing, because the caller reports failures. Owned by the thread of the call.
  */
 public final class SelectorLink implements CallSender.Link {
     private static final String NAME = "gregor-call";
@@ -49,7 +48,7 @@ public final class SelectorLink implements CallSender.Link {
     private boolean isConnected;
 
     /** Does not connect yet. */
-    public SelectorLink(Endpoint target, Function<LogContext, ChannelBuilder> channels, Duration timeout) {
+    public SelectorLink(Endpoint target, ChannelBuilder channels, Duration timeout) {
         this.target = target;
         this.timer = Time.SYSTEM.timer(timeout);
         this.selector = new Selector(
@@ -60,7 +59,7 @@ public final class SelectorLink implements CallSender.Link {
                 NAME,
                 Map.of(),
                 false,
-                channels.apply(SILENT),
+                channels,
                 SILENT);
     }
 
