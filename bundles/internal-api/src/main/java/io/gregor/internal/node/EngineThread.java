@@ -59,7 +59,8 @@ public final class EngineThread {
     }
 
     private static Thread thread(String name, Runnable work, boolean daemon) {
-        Thread thread = new Thread(work, name);
+        // Without inherited thread locals: the shell's would redirect this thread's console log to a command's output.
+        Thread thread = new Thread(null, work, name, 0, false);
         thread.setDaemon(daemon);
         thread.setContextClassLoader(Utils.class.getClassLoader());
         return thread;
