@@ -51,8 +51,8 @@ public @interface FiltersApis {
      * What happens to a request or response if the filter throws or is disabled.
      *
      * <p>With {@code open}, it continues as it was before this filter. With {@code closed}, the client receives the
-     * API's error response with POLICY_VIOLATION. If there is no such response (acks=0, a new API key), the node closes
-     * the connection.
+     * API's error response with POLICY_VIOLATION. If there is no such response (acks=0, a new API key), or the filter is
+     * on trial, the node closes the connection.
      *
      * <p>In both modes, the result of a call that is slow or allocates too much is still applied, and a request whose
      * filter does not return fails with REQUEST_TIMED_OUT.

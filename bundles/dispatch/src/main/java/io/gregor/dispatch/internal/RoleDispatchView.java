@@ -13,6 +13,7 @@ import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import io.gregor.internal.dispatch.FilterRow;
 import java.util.List;
+import java.util.Map;
 
 /** Shared: any thread. Reports the request queue, handlers and filters of one role to the shell and the deployer. */
 public final class RoleDispatchView implements DispatchView {
@@ -33,6 +34,11 @@ public final class RoleDispatchView implements DispatchView {
     @Override
     public MetricsSummary metricsSummary() {
         return metrics.summary();
+    }
+
+    @Override
+    public Map<String, ApiTotals> totals() {
+        return metrics.totals();
     }
 
     @Override

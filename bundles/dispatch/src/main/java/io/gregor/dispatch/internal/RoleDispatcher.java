@@ -21,15 +21,21 @@ import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.RequestRouter;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shared: any thread; see {@code serve}. Routes each request through its filters to its handler, and queues callbacks
  * for the handler threads.
  */
 public final class RoleDispatcher implements Dispatcher, RequestRouter {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RoleDispatcher.class);
+
     private final HandlerRegistry registry;
     private final RequestChannel channel;
     private final LongSupplier clockNs;
@@ -113,6 +119,14 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
             request.response().handlerStarts(bound.bundle(), handlerStartNs);
             bound.bundle().call(handler, request);
         } catch (Throwable fault) {
+            ServedApi api = table.find(request.apiKey());
+            if (api != null
+                    && api.canTakeOver(bound, request)
+                    && !(Errors.maybeUnwrapException(fault) instanceof ApiException)) {
+                LOGGER.warn("handler on trial failed; the previous one serves the request: {}", request, fault);
+                request.response().trialFailed();
+                return false;
+            }
             request.fail(fault);
         } finally {
             request.response().handlerReturned();

@@ -15,10 +15,12 @@ import io.gregor.dispatch.internal.thread.BackgroundWork;
 import io.gregor.dispatch.internal.thread.HandlerPool;
 import io.gregor.dispatch.internal.thread.HandlerThreads;
 import io.gregor.dispatch.internal.thread.RequestChannel;
+import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.NetworkDomains;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import javax.management.MBeanInfo;
 import org.apache.kafka.common.message.ApiMessageType.ListenerType;
@@ -89,6 +91,11 @@ final class RoleMetrics implements CompletedRequests, AutoCloseable {
     /** The number of completed requests of an API key. */
     long requests(short key) {
         return stats.requests(stats.slots().ofKey(key));
+    }
+
+    /** The totals of each API. */
+    Map<String, DispatchView.ApiTotals> totals() {
+        return stats.totals();
     }
 
     /** The role's MBeans. */

@@ -1,6 +1,8 @@
 package io.gregor.internal.dispatch;
 
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * thread; each call is a snapshot.
  */
 public interface DispatchView {
+    /** A name in {@link #totals}. */
+    String FOLLOWER_FETCH = "FetchFollower";
+
     /**
      * An API key that is served. Immutable.
      *
@@ -80,4 +85,16 @@ public interface DispatchView {
 
     /** Resets the circuit breakers of the filters with this name. Returns false if none could be reset. */
     boolean resetFilter(String filter);
+
+    /** The totals of each API that has had requests, by its name. The fetches of followers are {@link #FOLLOWER_FETCH}. */
+    Map<String, ApiTotals> totals();
+
+    /**
+     * The completed requests of an API since the node started. Immutable.
+     *
+     * @param results how many responses, or partitions of responses, had each error or {@link Errors#NONE}
+     * @param activeNs their time in queues, filters and handlers
+     * @param remoteNs their wait for records, followers, group members or the controller
+     */
+    record ApiTotals(long requests, Map<Errors, Long> results, long activeNs, long remoteNs) {}
 }

@@ -27,6 +27,6 @@ record BundleAuthorizer(
 
     /** Only the authorizer of a live bundle may decide. */
     boolean isLive(Map<Long, ServingState> servingStates) {
-        return servingStates.getOrDefault(bundleId, ServingState.LIVE).kind() == ServingState.Kind.LIVE;
+        return servingStates.getOrDefault(bundleId, ServingState.LIVE).isUsed();
     }
 }

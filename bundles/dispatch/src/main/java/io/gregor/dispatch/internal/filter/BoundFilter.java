@@ -42,6 +42,7 @@ public final class BoundFilter {
     private final LongAdder inFlight = new LongAdder();
     private volatile boolean used = true;
     private volatile boolean gone;
+    private volatile boolean onTrial;
     private volatile @Nullable RequestFilter filter;
     private boolean seesRequests;
     private boolean seesResponses;
@@ -137,6 +138,15 @@ public final class BoundFilter {
     /** Sets whether the filter receives new requests. */
     void use(boolean isUsed) {
         used = isUsed;
+    }
+
+    /** Whether its bundle is on trial, or was when it was last used. */
+    boolean isOnTrial() {
+        return onTrial;
+    }
+
+    void onTrial(boolean isOnTrial) {
+        onTrial = isOnTrial;
     }
 
     /** Whether the service is unregistered. */

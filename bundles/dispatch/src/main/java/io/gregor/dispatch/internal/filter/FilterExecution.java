@@ -144,7 +144,11 @@ final class FilterExecution implements ResponseFilters {
         return Step.CONTINUE;
     }
 
+    /** Clients retry after a closed connection, and a trial that fails is over by then. */
     private PendingResponse closed(BoundFilter filter, String why) {
+        if (filter.isOnTrial()) {
+            return PendingResponse.closing();
+        }
         return PendingResponse.refusal(
                 request, Errors.POLICY_VIOLATION, "a filter of this request " + why + ": " + filter.name());
     }

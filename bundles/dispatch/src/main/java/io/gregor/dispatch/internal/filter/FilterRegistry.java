@@ -86,6 +86,9 @@ public final class FilterRegistry {
         bound.sort(Comparator.comparing(BoundFilter::order));
         for (BoundFilter filter : bound) {
             ServingState servingState = servingState(filter);
+            if (isUsed(servingState)) {
+                filter.onTrial(isOnTrial(servingState));
+            }
             filter.use(isUsed(servingState));
             if (isUsed(servingState) && filter.settings().keys().contains(key) && !filter.isIdle()) {
                 stages.add(new FilterChain.Stage(

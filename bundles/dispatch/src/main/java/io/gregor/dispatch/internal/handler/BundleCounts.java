@@ -33,8 +33,7 @@ public final class BundleCounts {
 
     /** Records a completed request. Called by the thread that owns the stripe. */
     public void add(int stripe, int slot, DispatchedRequest completed) {
-        Row[] all = rows;
-        long[] cell = (stripe < all.length ? all[stripe] : newRow(stripe)).cell(slot);
+        long[] cell = cell(stripe, slot);
         RequestTimes times = completed.times();
         ResponseState response = completed.subject().response();
         long handlerStartNs = response.handlerStartNs();
@@ -50,6 +49,18 @@ public final class BundleCounts {
                 || (errors != null && errors.containsKey(Errors.UNKNOWN_SERVER_ERROR))) {
             add(cell, FAILURES, 1);
         }
+    }
+
+    /** Records a request that failed here and was served by another bundle. Called by the thread that owns the stripe. */
+    public void addFailure(int stripe, int slot) {
+        long[] cell = cell(stripe, slot);
+        add(cell, REQUESTS, 1);
+        add(cell, FAILURES, 1);
+    }
+
+    private long[] cell(int stripe, int slot) {
+        Row[] all = rows;
+        return (stripe < all.length ? all[stripe] : newRow(stripe)).cell(slot);
     }
 
     /** The sum of one counter over all slots. */

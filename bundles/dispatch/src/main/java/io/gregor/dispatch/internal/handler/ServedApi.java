@@ -53,6 +53,14 @@ public record ServedApi(
         return tried == null || !tried.takes(request) ? handler : tried.handler();
     }
 
+    /** Whether {@code failed} is on trial, and has left the request in a state in which the regular handler can serve it. */
+    public boolean canTakeOver(BoundHandler failed, DispatchedRequest request) {
+        return handler != null
+                && handler != failed
+                && !request.response().isClaimed()
+                && !(keepsBuffer() && request.isReleased());
+    }
+
     /** Whether a request certainly keeps its thread for microseconds only. */
     public boolean isBrief() {
         return filters == null

@@ -12,11 +12,12 @@ import io.gregor.dispatch.internal.request.DispatchedRequest;
  * @param maxVersion the newest version that it serves
  */
 public record TrialHandler(BoundHandler handler, int sharePercent, short minVersion, short maxVersion) {
-    /** Whether the request's version and connection belong to the trial. */
+    /** Whether the request's version and connection belong to the trial, and it has not failed there. */
     boolean takes(DispatchedRequest request) {
         short version = request.apiVersion();
         return version >= minVersion
                 && version <= maxVersion
+                && request.response().failedTrial() == null
                 && TrialConnectionSelector.has(request.context().connectionId, sharePercent);
     }
 }

@@ -76,6 +76,11 @@ public final class Distribution {
         return (long) count;
     }
 
+    /** The sum of the values ever recorded. */
+    public long sum() {
+        return (long) sum;
+    }
+
     /** The smallest value ever recorded; 0 if empty. */
     double min() {
         return min;

@@ -5,9 +5,15 @@ import io.gregor.dispatch.internal.jmx.DecayingRate;
 import io.gregor.dispatch.internal.jmx.Distribution;
 import io.gregor.dispatch.internal.request.CompletedRequests;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.internal.dispatch.DispatchView;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -128,6 +134,37 @@ public final class RequestStats implements CompletedRequests {
         long[] sum = new long[1];
         forSlots(of, api -> sum[0] += api.ofError(error));
         return sum[0];
+    }
+
+    /** The totals of each API that has had requests. */
+    public Map<String, DispatchView.ApiTotals> totals() {
+        Map<String, Set<Integer>> used = new HashMap<>();
+        for (StatsStripe stripe : stripes.all) {
+            stripe.forAll(api -> used.computeIfAbsent(slots.name(api.slot()), name -> new HashSet<>())
+                    .add(api.slot()));
+        }
+        Map<String, DispatchView.ApiTotals> totals = new HashMap<>();
+        used.forEach((name, of) -> totals.put(
+                name, totalsOf(of.stream().mapToInt(Integer::intValue).toArray())));
+        return totals;
+    }
+
+    private DispatchView.ApiTotals totalsOf(int[] of) {
+        Map<Errors, Long> results = new EnumMap<>(Errors.class);
+        for (Errors error : Errors.values()) {
+            long count = ofError(error, of);
+            if (count > 0) {
+                results.put(error, count);
+            }
+        }
+        long activeNs = distribution(RequestMetric.REQUEST_QUEUE_TIME, of).sum()
+                + distribution(RequestMetric.LOCAL_TIME, of).sum()
+                + distribution(RequestMetric.RESPONSE_QUEUE_TIME, of).sum();
+        return new DispatchView.ApiTotals(
+                requests(of),
+                results,
+                activeNs,
+                distribution(RequestMetric.REMOTE_TIME, of).sum());
     }
 
     private void forSlots(int[] of, Consumer<ApiStats> reader) {

@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.metrics;
 
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.NewApiKeys;
+import io.gregor.internal.dispatch.DispatchView;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -63,6 +64,14 @@ public final class StatsSlots {
             case CLIENT_METRICS -> ApiKeys.LIST_CONFIG_RESOURCES.id;
             default -> isOfNewKey(slot) ? newKey(slot) : (short) slot;
         };
+    }
+
+    /** The name of a slot's API; a new API is named by its key. */
+    String name(int slot) {
+        if (isOfNewKey(slot)) {
+            return Short.toString(newKey(slot));
+        }
+        return slot == FOLLOWER_FETCH ? DispatchView.FOLLOWER_FETCH : ApiKeys.forId(key(slot)).name;
     }
 
     /** The new key of a slot. */

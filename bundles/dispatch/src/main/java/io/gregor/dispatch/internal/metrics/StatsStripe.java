@@ -100,6 +100,9 @@ final class StatsStripe {
         if (request.response().owner() instanceof HandlerBundle bundle) {
             bundle.counts().add(number, slot, completed);
         }
+        if (request.response().failedTrial() instanceof HandlerBundle tried) {
+            tried.counts().addFailure(number, slot);
+        }
     }
 
     /** Passes the metrics of a slot, if it has any, to the reader. Any thread. */

@@ -48,6 +48,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
     private @Nullable AbstractRequest body;
     private @Nullable ByteBuffer replacedBytes;
     private boolean isReplaced;
+    private boolean isReleased;
     private @Nullable RequestLocal local;
 
     DispatchedRequest(
@@ -215,7 +216,13 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
 
     @Override
     public void releaseBody() {
+        isReleased = true;
         source.releaseBody();
+    }
+
+    /** Whether {@link #releaseBody} was called. */
+    public boolean isReleased() {
+        return isReleased;
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class ResponseState {
     private final DispatchedRequest request;
     private volatile int state;
     private volatile @Nullable RequestOwner owner;
+    private @Nullable RequestOwner failedTrial;
     private long handlerStartNs;
     private @Nullable ResponseFilters filters;
     private boolean isFailed;
@@ -113,6 +114,17 @@ public final class ResponseState {
     /** The bundle whose handler received the request; null if no handler did. */
     public @Nullable RequestOwner owner() {
         return owner;
+    }
+
+    /** Takes the request away from a handler on trial that threw. Called by the handler thread. */
+    public void trialFailed() {
+        failedTrial = owner;
+        owner = null;
+    }
+
+    /** The bundle on trial whose handler threw; null if there is none. */
+    public @Nullable RequestOwner failedTrial() {
+        return failedTrial;
     }
 
     /** When the handler received the request. */

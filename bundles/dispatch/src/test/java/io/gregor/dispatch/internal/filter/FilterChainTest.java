@@ -86,6 +86,25 @@ class FilterChainTest {
     }
 
     @Test
+    void filterOnTrialThatFailsClosedMakesTheClientRetry() {
+        FakeBundle tried = new FakeBundle(6, "plugin");
+        node.filters.add(
+                tried.bundle(),
+                Filters.onRequest(request -> {
+                    throw new IllegalStateException("broken");
+                }),
+                HEARTBEAT,
+                "filter.fails",
+                "closed");
+        servingStates(Map.of(tried.id(), ServingState.trial(100)));
+
+        node.heartbeat();
+
+        assertThat(seen).isEmpty();
+        assertThat(node.connection.posted.remove().kind()).isEqualTo(OutgoingResponse.Kind.CLOSE);
+    }
+
+    @Test
     void filtersOfBundlesOutOfServiceSeeNothing() {
         for (ServingState servingState : List.of(ServingState.STAGED, ServingState.REPLACED, ServingState.REMOVED)) {
             FakeBundle bundle = new FakeBundle(5, "plugin");

@@ -18,6 +18,7 @@ import io.gregor.dispatch.internal.jmx.Beans;
 import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.thread.HandlerParker;
 import io.gregor.dispatch.internal.thread.RequestChannel;
+import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.ServingBundles.Account;
 import io.gregor.internal.plugin.ServingBundles.KeyAccount;
@@ -162,6 +163,32 @@ class BundleMetricsTest {
 
         assertThat(TrialConnectionSelector.has(connection.id(), 1)).isFalse();
         assertThat(bundles.accounts()).extracting(Account::requests).containsExactly(1L, 1L);
+    }
+
+    @Test
+    void previousHandlerServesTheRequestWhenTheOneOnTrialThrows() {
+        services.add(stock, taken::add, 0, HEARTBEAT);
+        services.add(
+                plugin,
+                request -> {
+                    throw new IllegalStateException("broken");
+                },
+                10,
+                HEARTBEAT);
+        bundles.servingStates(Map.of(plugin.id(), ServingState.trial(100)));
+
+        serve(heartbeat());
+        assertThat(bundles.inFlight(plugin.id())).isZero();
+        assertThat(bundles.inFlight(stock.id())).isOne();
+        nowNs.addAndGet(5_000_000);
+        respond(taken.get(0), Errors.NONE);
+        complete();
+
+        assertThat(bundles.accounts())
+                .extracting(Account::bundleId, Account::requests, Account::failures)
+                .containsExactlyInAnyOrder(tuple(stock.id(), 1L, 0L), tuple(plugin.id(), 1L, 1L));
+        assertThat(stats.totals())
+                .containsEntry("Heartbeat", new DispatchView.ApiTotals(1, Map.of(Errors.NONE, 1L), 0, 5_000_000));
     }
 
     @Test
