@@ -21,6 +21,7 @@ public final class FakeLiveConfig implements LiveConfig {
     private CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
     private ApiError refusal = ApiError.NONE;
     private NodeConfig current;
+    private Map<String, String> tried = Map.of();
 
     /** Starts with these effective values and no stored ones. */
     public FakeLiveConfig(NodeConfig current) {
@@ -83,6 +84,17 @@ public final class FakeLiveConfig implements LiveConfig {
     @Override
     public CompletableFuture<Outcome> change(Proposal proposal) {
         return change(proposal, () -> CompletableFuture.completedFuture(ApiError.NONE));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, String>> tryDefaults(Map<String, String> values) {
+        tried = Map.copyOf(values);
+        return CompletableFuture.completedFuture(notApplied());
+    }
+
+    @Override
+    public Map<String, String> triedDefaults() {
+        return tried;
     }
 
     @Override

@@ -37,6 +37,17 @@ public interface LiveConfig {
     /** Changes settings. This node itself sends the change to the active controller. */
     CompletableFuture<Outcome> change(Proposal proposal);
 
+    /**
+     * Applies values on this node as if they were cluster defaults, without storing them. They replace those of the
+     * previous call, so an empty map ends the trial. Check them with a dry run first.
+     *
+     * @return the keys whose new or restored values are not applied, each with the reason
+     */
+    CompletableFuture<Map<String, String>> tryDefaults(Map<String, String> values);
+
+    /** Returns the values of {@link #tryDefaults}. */
+    Map<String, String> triedDefaults();
+
     /** Returns the recorded changes, newest first, including those of {@link Journal}. They survive a restart. */
     List<JournalEntry> journal();
 

@@ -38,7 +38,9 @@ final class BrokerSettings {
         values = live.current().values();
         configured = texts(start.values());
         effective = texts(values);
-        storedForThis = live.stored(LiveConfig.Scope.NODE);
+        // Values on trial in a rollout are in effect on this broker only.
+        storedForThis = new HashMap<>(live.triedDefaults());
+        storedForThis.putAll(live.stored(LiveConfig.Scope.NODE));
         storedForAll = live.stored(LiveConfig.Scope.CLUSTER);
         notApplied = live.notApplied();
         NodeConfig now = live.current();

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks which stored values are in effect, and why the others are not applied. Owned by the reconfiguration thread.
- * Any thread may call {@link #stored}, {@link #current} and {@link #notApplied}, which return snapshots.
+ * Any thread may call {@link #stored}, {@link #tried}, {@link #current} and {@link #notApplied}, which return
+ * snapshots.
  */
 final class EffectiveValues {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.CountedValues");
@@ -32,6 +33,7 @@ final class EffectiveValues {
     private Map<String, String> reasons = Map.of();
     private StoredValues applied = StoredValues.NONE;
     private volatile StoredValues stored = StoredValues.NONE;
+    private volatile Map<String, String> tried = Map.of();
     private volatile NodeConfig current;
     private volatile Map<String, String> notApplied = Map.of();
 
@@ -65,6 +67,30 @@ final class EffectiveValues {
     /** Remembers the values in the metadata log without applying them. */
     void stored(StoredValues now) {
         stored = now;
+    }
+
+    Map<String, String> tried() {
+        return tried;
+    }
+
+    /** Remembers the cluster defaults on trial without applying them. */
+    void tried(Map<String, String> now) {
+        tried = now;
+    }
+
+    /** The stored values, with the cluster defaults on trial in place of the stored ones. */
+    private StoredValues wanted() {
+        Map<String, String> defaults = new TreeMap<>(stored.cluster());
+        defaults.putAll(tried);
+        return new StoredValues(defaults, stored.node());
+    }
+
+    /** Those of these keys that have an owner and are not applied, each with the reason. */
+    Map<String, String> refused(Set<String> keys) {
+        Map<String, String> refused = new TreeMap<>(reasons);
+        refused.keySet().retainAll(keys);
+        refused.values().removeIf(NO_OWNER::equals);
+        return refused;
     }
 
     /**
@@ -127,9 +153,9 @@ final class EffectiveValues {
     /** Applies as many as possible of the stored values that are not in effect yet. */
     void applyStored() {
         Map<String, String> unapplied = new TreeMap<>();
-        Set<String> candidates = applied.differing(stored);
+        Set<String> candidates = applied.differing(wanted());
         candidates.removeIf(key -> {
-            boolean isUnowned = stored.has(key) && KnownKeys.isKnown(key) && !parts.owns(key);
+            boolean isUnowned = wanted().has(key) && KnownKeys.isKnown(key) && !parts.owns(key);
             if (isUnowned) {
                 unapplied.put(key, NO_OWNER);
             }
@@ -143,7 +169,7 @@ final class EffectiveValues {
 
     /** Adds to the applied values all candidates that are valid together. Loops, because one may depend on another. */
     private StoredValues readable(Set<String> candidates, Map<String, String> unapplied) {
-        StoredValues all = applied.withKeysFrom(candidates, stored);
+        StoredValues all = applied.withKeysFrom(candidates, wanted());
         if (isReadable(all, candidates, unapplied)) {
             return all;
         }
@@ -153,7 +179,7 @@ final class EffectiveValues {
         while (isProgress) {
             isProgress = false;
             for (String key : Set.copyOf(rest)) {
-                StoredValues next = readable.withKeysFrom(Set.of(key), stored);
+                StoredValues next = readable.withKeysFrom(Set.of(key), wanted());
                 if (isReadable(next, Set.of(key), unapplied)) {
                     readable = next;
                     rest.remove(key);
@@ -176,7 +202,7 @@ final class EffectiveValues {
     }
 
     private void markApplied(Set<String> taken, Map<String, String> unapplied) {
-        applied = applied.withKeysFrom(taken, stored);
+        applied = applied.withKeysFrom(taken, wanted());
         try {
             current = layers.read(applied);
             remembered.update(applied, current);

@@ -66,6 +66,18 @@ public final class LiveConfigService implements LiveConfig, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<Map<String, String>> tryDefaults(Map<String, String> tried) {
+        Map<String, String> copy = Map.copyOf(tried);
+        return CompletableFuture.supplyAsync(
+                () -> isClosed ? Map.of() : reconfiguration.tryDefaults(copy), thread::soon);
+    }
+
+    @Override
+    public Map<String, String> triedDefaults() {
+        return values.tried();
+    }
+
+    @Override
     public List<JournalEntry> journal() {
         return journal.entries();
     }

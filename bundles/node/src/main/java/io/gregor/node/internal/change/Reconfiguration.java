@@ -278,15 +278,28 @@ final class Reconfiguration {
         isEchoDue = false;
     }
 
-    /** Applies a change made through another node, then prepares the pending change again on top of it. */
+    /** Applies a change made through another node. */
     private void onChangedElsewhere(StoredValues before, StoredValues now) {
+        applyBelowPending();
+        reports.changedElsewhere(before, now, values.notApplied());
+    }
+
+    /** Does not wait for the pending change, so that a trial can end while the controller is away. */
+    Map<String, String> tryDefaults(Map<String, String> tried) {
+        Set<String> keys = tried.isEmpty() ? values.tried().keySet() : tried.keySet();
+        values.tried(tried);
+        applyBelowPending();
+        return values.refused(keys);
+    }
+
+    /** Applies the stored and tried values, then prepares the pending change again on top of them. */
+    private void applyBelowPending() {
         PendingChange change = pending;
         boolean wasPrepared = change != null && change.prepared() != null;
         if (change != null) {
             change.undoPrepared();
         }
         values.applyStored();
-        reports.changedElsewhere(before, now, values.notApplied());
         if (change != null && wasPrepared) {
             ApiError result = prepare(change);
             LOGGER.info("a change was prepared again on top of another one: keys={} {}", change.keys(), result);
