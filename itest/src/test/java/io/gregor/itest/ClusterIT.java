@@ -2,6 +2,7 @@ package io.gregor.itest;
 
 import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
+import io.gregor.itest.plugins.RolloutCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
 import io.gregor.itest.replication.MembershipCases;
@@ -29,6 +30,9 @@ class ClusterIT {
 
     @Nested
     class TieredReplica extends TieredReplicaCases {}
+
+    @Nested
+    class Rollout extends RolloutCases {}
 
     @Nested
     class ReplicaBean extends ReplicaBeanCases {}

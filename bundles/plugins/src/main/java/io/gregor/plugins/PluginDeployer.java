@@ -7,10 +7,12 @@ import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
+import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingBundles;
+import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.Deployer;
 import java.io.File;
 import java.io.IOException;
@@ -62,7 +64,7 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
     private volatile @Nullable NodeConfig config;
     private volatile @Nullable LiveConfig liveConfig;
     private volatile @Nullable ServiceRegistration<PluginsStarted> latch;
-    private @Nullable ServiceRegistration<Plugins> plugins;
+    private final ServiceRegistrations services;
 
     @Activate
     public PluginDeployer(
@@ -72,6 +74,7 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
             @Reference PluginSignatures signatures) {
         this.context = context;
         this.deployed = deployed;
+        services = new ServiceRegistrations(context);
         Path home = Path.of(String.valueOf(context.getProperty("gregor.home")));
         directory = home.resolve("deploy");
         deployer = new Deployer(context, runtime, directory, home.resolve("run/tmp/plugins"), this);
@@ -82,7 +85,8 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
     void activate() {
         context.addFrameworkListener(onStarted);
         context.addBundleListener(onStopping);
-        plugins = context.registerService(Plugins.class, deployer, null);
+        services.add(Plugins.class, deployer);
+        services.add(RolloutKind.class, deployer.rollouts());
         deployed.installBarrier(deployer::whenInstalled);
         deployer.start();
         makeDirectory();
@@ -104,10 +108,7 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
     void deactivate() {
         context.removeFrameworkListener(onStarted);
         context.removeBundleListener(onStopping);
-        ServiceRegistration<Plugins> shown = plugins;
-        if (shown != null) {
-            shown.unregister();
-        }
+        services.close();
         ServiceRegistration<PluginsStarted> started = latch;
         if (started != null) {
             started.unregister();

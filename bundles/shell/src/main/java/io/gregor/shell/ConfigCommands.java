@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ConfigText;
@@ -18,19 +19,27 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = ConfigCommands.class, immediate = true)
 @ShellScope(
         scope = "config",
-        function = {"set", "unset", "show"},
-        example = {"config:set max.connections.per.ip=50", "config:unset max.connections.per.ip", "config:show num."})
+        function = {"set", "unset", "show", "rollout"},
+        example = {
+            "config:set max.connections.per.ip=50",
+            "config:unset max.connections.per.ip",
+            "config:show num.",
+            "config:rollout num.io.threads=12"
+        })
 public final class ConfigCommands {
     private static final Syntax SET = Syntax.of(ConfigCommands.class, "config", "set");
     private static final Syntax UNSET = Syntax.of(ConfigCommands.class, "config", "unset");
     private static final Syntax SHOW = Syntax.of(ConfigCommands.class, "config", "show");
+    private static final Syntax ROLLOUT = Syntax.of(ConfigCommands.class, "config", "rollout");
     private static final String CLUSTER = "--cluster";
 
     private final ChangeSubmitter changes;
+    private final RolloutCommands rollouts;
 
     /** Called by Declarative Services. */
     @Activate
-    public ConfigCommands(@Reference ChangeSubmitter changes) {
+    public ConfigCommands(@Reference ChangeSubmitter changes, @Reference RolloutCommands rollouts) {
+        this.rollouts = rollouts;
         this.changes = changes;
     }
 
@@ -74,8 +83,24 @@ public final class ConfigCommands {
     public String show(CommandSession session, String... typed) {
         ParsedArguments words = SHOW.read(typed);
         LiveConfig live = changes.live();
-        ConfigText text = new ConfigText(changes.current(), live.notApplied());
+        ConfigText text = new ConfigText(
+                changes.current(), live.notApplied(), live.triedDefaults().keySet());
         return words.find(0).map(text::some).orElseGet(text::all);
+    }
+
+    @Descriptor("sets cluster defaults on one node after the other; all go back if one does worse")
+    @Arguments({
+        "KEY=VALUE...: a setting, as for config:set",
+        RolloutCommands.FOR,
+        RolloutCommands.MAX_ERRORS,
+        RolloutCommands.MAX_LATENCY,
+        RolloutCommands.SKIP,
+        RolloutCommands.ALLOW_IDLE,
+        RolloutCommands.DRY_RUN
+    })
+    public String rollout(CommandSession session, String... typed) {
+        ParsedArguments words = ROLLOUT.read(typed);
+        return rollouts.run(session, RolloutKind.SETTINGS, words.pairs(words.from(0)), words, true);
     }
 
     private static Scope scope(ParsedArguments words) {

@@ -4,6 +4,7 @@ import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Caller;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -31,13 +33,14 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = PluginCommands.class, immediate = true)
 @ShellScope(
         scope = "plugin",
-        function = {"list", "show", "try", "keep", "remove"},
+        function = {"list", "show", "try", "keep", "remove", "rollout"},
         example = {
             "plugin:list state=broken",
             "plugin:show com.example.masking",
             "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m",
             "plugin:keep com.example.masking",
-            "plugin:remove com.example.masking"
+            "plugin:remove com.example.masking",
+            "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m"
         })
 public final class PluginCommands {
     private static final Syntax LIST = Syntax.of(PluginCommands.class, "plugin", "list");
@@ -45,13 +48,22 @@ public final class PluginCommands {
     private static final Syntax TRY = Syntax.of(PluginCommands.class, "plugin", "try");
     private static final Syntax KEEP = Syntax.of(PluginCommands.class, "plugin", "keep");
     private static final Syntax REMOVE = Syntax.of(PluginCommands.class, "plugin", "remove");
+    private static final Syntax ROLLOUT = Syntax.of(PluginCommands.class, "plugin", "rollout");
     private static final Duration PROGRESS = Duration.ofMillis(500);
+
+    private final RolloutCommands rollouts;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Plugins plugins;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
+
+    /** Called by Declarative Services. */
+    @Activate
+    public PluginCommands(@Reference RolloutCommands rollouts) {
+        this.rollouts = rollouts;
+    }
 
     @Descriptor("plugins with version, state, requests, errors, time, memory; the reason if one is unusable")
     @Arguments(Table.FILTERS)
@@ -96,6 +108,27 @@ public final class PluginCommands {
     public String remove(CommandSession session, String... typed) {
         String name = REMOVE.read(typed).word(0);
         return done(session, name, present().remove(name, caller(session)));
+    }
+
+    @Descriptor("brings a plugin to all brokers, one after the other; all go back if one does worse")
+    @Arguments({
+        "PLUGIN: the name of a plugin that is live on this node, or the absolute path of a jar",
+        "[--controllers]: includes the nodes that are only controllers",
+        RolloutCommands.FOR,
+        RolloutCommands.MAX_ERRORS,
+        RolloutCommands.MAX_LATENCY,
+        RolloutCommands.SKIP,
+        RolloutCommands.ALLOW_IDLE,
+        RolloutCommands.DRY_RUN
+    })
+    public String rollout(CommandSession session, String... typed) {
+        ParsedArguments words = ROLLOUT.read(typed);
+        return rollouts.run(
+                session,
+                RolloutKind.PLUGIN,
+                Map.of(RolloutKind.PLUGIN, words.word(0)),
+                words,
+                words.has("--controllers"));
     }
 
     private String done(CommandSession session, String subject, CompletableFuture<Outcome> order) {

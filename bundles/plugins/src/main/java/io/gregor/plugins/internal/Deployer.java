@@ -1,12 +1,14 @@
 package io.gregor.plugins.internal;
 
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.deploy.RoleServingStates;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.trial.PluginRollouts;
 import io.gregor.plugins.internal.trial.Trials;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ public final class Deployer implements Plugins {
     private final DeployerThread thread;
     private final PluginListing shown;
     private final Host host;
+    private final RolloutKind rollouts;
     private boolean isStarted;
 
     /** The deployer's interface to the rest of the node. Called on the deployer thread. */
@@ -60,6 +63,7 @@ public final class Deployer implements Plugins {
         deployment = new Deployment(context, directory, parts, host::isNodeReady);
         trials = new Trials(deployment);
         thread = new DeployerThread(this::poll);
+        rollouts = new PluginRollouts(deployment, trials, thread::submit, copies);
         shown = new PluginListing(parts.servingStates());
     }
 
@@ -117,6 +121,11 @@ public final class Deployer implements Plugins {
     /** Copies and checks jars. Callers can add checks to it. */
     public JarIntake intake() {
         return parts.intake();
+    }
+
+    /** Lets rollouts try and keep plugins. */
+    public RolloutKind rollouts() {
+        return rollouts;
     }
 
     private long poll() {

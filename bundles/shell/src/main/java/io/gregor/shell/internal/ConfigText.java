@@ -2,6 +2,7 @@ package io.gregor.shell.internal;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -11,13 +12,16 @@ import java.util.TreeSet;
  *
  * @param current a snapshot of the settings
  * @param notApplied the stored keys that are not applied, each with the reason
+ * @param tried the keys that a rollout tries on this node
  */
-public record ConfigText(CurrentSettings current, Map<String, String> notApplied) {
+public record ConfigText(CurrentSettings current, Map<String, String> notApplied, Set<String> tried) {
     private static final String NONE = "-";
 
     /** All keys that are set somewhere. */
     public String all() {
-        return table(current.setKeys());
+        SortedSet<String> keys = current.setKeys();
+        keys.addAll(tried);
+        return table(keys);
     }
 
     /**
@@ -41,9 +45,15 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
     private String table(SortedSet<String> keys) {
         Table table = new Table("KEY", "VALUE", "FROM", "NOT APPLIED");
         for (String key : keys) {
-            table.add(key, shown(key, current.value(key)), current.origin(key), note(key));
+            table.add(key, shown(key, current.value(key)), origin(key), note(key));
         }
         return table.draw();
+    }
+
+    private String origin(String key) {
+        return tried.contains(key) && !current.ofNode().containsKey(key)
+                ? "on trial, see rollout:show"
+                : current.origin(key);
     }
 
     private String note(String key) {
@@ -55,7 +65,7 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
         StringBuilder out = new StringBuilder();
         line(out, "key", key);
         line(out, "value", shown(key, current.value(key)));
-        line(out, "from", current.origin(key));
+        line(out, "from", origin(key));
         line(out, "this node", shown(key, Optional.ofNullable(current.ofNode().get(key))));
         line(
                 out,

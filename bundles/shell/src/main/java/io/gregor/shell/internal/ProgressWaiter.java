@@ -49,7 +49,8 @@ public final class ProgressWaiter {
         }
     }
 
-    private void showProgress() {
+    /** Prints the progress if it has changed. */
+    public void showProgress() {
         String now = progress.get();
         if (!now.isEmpty() && !now.equals(shown)) {
             console.println(now);

@@ -1,12 +1,15 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.plugin.Plugins.Terms;
+import io.gregor.internal.rollout.RolloutTerms;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the options of {@code plugin:try}. Immutable. */
+/** Parses the options of {@code plugin:try} and of rollouts. Immutable. */
 public final class TrialTerms {
     /** The share of connections that the plugin serves. */
     private static final String SHARE = "--share";
@@ -24,6 +27,7 @@ public final class TrialTerms {
     private static final String ALL = "100%";
     private static final String ERRORS_DEFAULT = "1%";
     private static final String LATENCY_DEFAULT = "2x";
+    private static final Duration ROLLOUT_DEFAULT = Duration.ofSeconds(30);
     private static final Pattern LENGTH = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
     private TrialTerms() {}
@@ -41,6 +45,28 @@ public final class TrialTerms {
                 words.value(FOR).map(TrialTerms::length).orElse(Duration.ZERO),
                 number(MAX_ERRORS, words.value(MAX_ERRORS).orElse(ERRORS_DEFAULT), "%", 0, 100, false),
                 number(MAX_LATENCY, words.value(MAX_LATENCY).orElse(LATENCY_DEFAULT), "x", 1, 1000, false));
+    }
+
+    /** Parses the options of a rollout, whose limits are those of a trial. */
+    public static RolloutTerms ofRollout(ParsedArguments words, String who, boolean hasControllers) {
+        Terms trial = of(words);
+        Set<Integer> skipped = new TreeSet<>();
+        for (String node : words.values("--skip")) {
+            if (!node.matches("\\d{1,9}")) {
+                throw new IllegalArgumentException(
+                        "--skip=" + node + " must be a node.id; repeat the option for several");
+            }
+            skipped.add(Integer.valueOf(node));
+        }
+        return new RolloutTerms(
+                who,
+                (words.has(FOR) ? trial.duration() : ROLLOUT_DEFAULT).toMillis(),
+                trial.errorPercent(),
+                trial.latencyFactor(),
+                skipped,
+                hasControllers,
+                words.has("--allow-idle"),
+                words.has("--dry-run"));
     }
 
     private static double number(String option, String typed, String unit, int least, int most, boolean isWhole) {
@@ -72,8 +98,8 @@ public final class TrialTerms {
                 return length;
             }
         }
-        throw new IllegalArgumentException(FOR + "=" + typed
-                + " must be a length of time above 0, such as 90s, 10m or 2h; leave it out for no end");
+        throw new IllegalArgumentException(
+                FOR + "=" + typed + " must be a length of time above 0, such as 90s, 10m or 2h");
     }
 
     private static Duration unit(String unit) {

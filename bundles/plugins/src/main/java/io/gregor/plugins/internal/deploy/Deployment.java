@@ -173,22 +173,28 @@ public final class Deployment {
      * @throws RefusedJarException if the jar cannot be put into {@code deploy/}; the trial then continues
      */
     public void keep(PluginBundle onTrial, Path content) throws RefusedJarException, IOException {
-        parts.intake().checkDirectory(Files.createDirectories(directory));
-        Path file = directory.resolve(onTrial.file().getFileName());
-        for (PluginVersions others : byName.values()) {
-            if (!others.name().equals(onTrial.name()) && !others.of(file).isEmpty()) {
-                throw new RefusedJarException(
-                        "another plugin has the same file name in deploy/: file=" + file.getFileName() + " plugin="
-                                + others.name(),
-                        "give the jar another name and try it again");
-            }
-        }
+        Path file = placeOf(onTrial.name(), onTrial.file());
         PluginVersions all = versionsOf(onTrial.name());
         kept.put(content, file);
         lastDrop = Math.max(
                 lastDrop + 1, TimeUnit.MILLISECONDS.toNanos(parts.time().milliseconds()));
         refused.remove(file);
         switcher.keep(all, onTrial.keptAs(file, lastDrop));
+    }
+
+    /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
+    public Path placeOf(String name, Path jar) throws RefusedJarException, IOException {
+        parts.intake().checkDirectory(Files.createDirectories(directory));
+        Path file = directory.resolve(jar.getFileName());
+        for (PluginVersions others : byName.values()) {
+            if (!others.name().equals(name) && !others.of(file).isEmpty()) {
+                throw new RefusedJarException(
+                        "another plugin has the same file name in deploy/: file=" + file.getFileName() + " plugin="
+                                + others.name(),
+                        "give the jar another name and try it again");
+            }
+        }
+        return file;
     }
 
     /** The serving version of a name; null if there is none. */

@@ -101,7 +101,7 @@ public final class PluginBundle {
     }
 
     /** Whether it belongs to the distribution. */
-    boolean isStock() {
+    public boolean isStock() {
         return isStock;
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One plugin on trial. Owned by the deployer thread.
+ * One plugin on trial. Owned by the deployer thread; any thread reads {@link #fault()} and {@link #uses()}.
  *
  * <pre>
  *  installed ──▶ checking  ──ready──▶ on trial ──▶ kept, or removed
@@ -29,6 +29,9 @@ final class Trial {
     private long beganMs;
     private long nextSampleMs;
     private boolean isLeftOpen;
+    private boolean isOfRollout;
+    private volatile String fault = "";
+    private volatile long uses;
 
     /**
      * Creates a trial whose bundle has not started yet.
@@ -101,6 +104,33 @@ final class Trial {
         isLeftOpen = true;
     }
 
+    /** Leaves it to a rollout to compare the plugin and to keep it. */
+    void joinRollout() {
+        isOfRollout = true;
+    }
+
+    boolean isOfRollout() {
+        return isOfRollout;
+    }
+
+    /** Why the trial has ended early; empty if it has not. */
+    String fault() {
+        return fault;
+    }
+
+    void fault(String why) {
+        fault = why;
+    }
+
+    /** The requests and filter calls that have been judged. */
+    long uses() {
+        return uses;
+    }
+
+    void uses(long judged) {
+        uses = judged;
+    }
+
     /** The journal's text for the running trial. */
     String journalText() {
         return plugin.version() + " on trial (" + terms.sharePercent() + "%)";
@@ -124,7 +154,7 @@ final class Trial {
                 "sinceSeconds=%.0f %s",
                 (nowMs - beganMs) / MS_PER_SECOND,
                 terms.duration().isZero() || isLeftOpen
-                        ? "end=plugin:keep or plugin:remove"
+                        ? "end=" + (isOfRollout ? "with its rollout" : "plugin:keep or plugin:remove")
                         : "keptAfterSeconds=" + number(terms.duration().toMillis() / MS_PER_SECOND));
         return List.of(limits, time, judging.metrics());
     }

@@ -39,6 +39,11 @@ final class TrialEligibility {
                     "it has neither a handler nor a filter: nothing of it can be tried on a share of the connections",
                     "copy it into deploy/");
         }
+        checkRankings(own, others);
+    }
+
+    /** The only check for a rollout, which tries a plugin on all connections. */
+    static void checkRankings(List<OfferedService> own, List<OfferedService> others) throws RefusedJarException {
         for (OfferedService service : own) {
             if (service.isA(RequestHandler.class)) {
                 checkRanking(service, others);

@@ -74,6 +74,11 @@ final class TrialJudge {
 
     /** Adds a sample. Returns which limit the trial exceeds and by how much; empty if it exceeds none. */
     Optional<String> evaluate(TrialSample now) {
+        return faults(now).or(() -> errors(now.since(window.getFirst()))).or(() -> slow(now));
+    }
+
+    /** Like {@link #evaluate}, but only with the limits on the plugin's own faults, which no load explains. */
+    Optional<String> faults(TrialSample now) {
         last = now;
         if (warm.uses() - start.uses() < WARM_USES) {
             warm = now;
@@ -83,11 +88,7 @@ final class TrialJudge {
             window.removeFirst();
         }
         TrialSample done = now.since(window.getFirst());
-        return disabledFilters(now)
-                .or(() -> filterFaults(done))
-                .or(() -> failures(done))
-                .or(() -> errors(done))
-                .or(() -> slow(now));
+        return disabledFilters(now).or(() -> filterFaults(done)).or(() -> failures(done));
     }
 
     /** Updates {@link #metrics} without checking the limits. */
@@ -106,7 +107,12 @@ final class TrialJudge {
 
     /** Whether it has served anything yet. */
     boolean isUsed() {
-        return last.uses() > start.uses();
+        return uses() > 0;
+    }
+
+    /** Its requests and filter calls so far. */
+    long uses() {
+        return last.uses() - start.uses();
     }
 
     private Optional<String> disabledFilters(TrialSample now) {

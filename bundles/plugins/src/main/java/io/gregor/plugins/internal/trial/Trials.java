@@ -75,6 +75,21 @@ public final class Trials {
         }
     }
 
+    /** Puts a checked jar on trial for a rollout. */
+    Trial beginForRollout(Path jar, JarIntake.CheckedJar taken, Terms terms, String who)
+            throws RefusedJarException, IOException {
+        Trial trial = installed(jar, taken, terms, who, new CompletableFuture<>());
+        trial.joinRollout();
+        byName.put(trial.plugin().name(), trial);
+        start(trial);
+        return trial;
+    }
+
+    /** Whether this trial has not ended. */
+    boolean has(Trial trial) {
+        return byName.containsValue(trial);
+    }
+
     private Trial installed(
             Path jar, JarIntake.CheckedJar taken, Terms terms, String who, CompletableFuture<Outcome> outcome)
             throws RefusedJarException, IOException {
@@ -96,7 +111,7 @@ public final class Trials {
         }
     }
 
-    private void checkName(String name) throws RefusedJarException {
+    void checkName(String name) throws RefusedJarException {
         if (!deployment.isStarted()) {
             throw new RefusedJarException("the node is still starting", "try it again when it is ready");
         }
@@ -154,7 +169,11 @@ public final class Trials {
 
     private void serve(Trial trial, Bundle bundle) {
         try {
-            TrialEligibility.check(OfferedService.of(bundle), others(bundle));
+            if (trial.isOfRollout()) {
+                TrialEligibility.checkRankings(OfferedService.of(bundle), others(bundle));
+            } else {
+                TrialEligibility.check(OfferedService.of(bundle), others(bundle));
+            }
         } catch (RefusedJarException why) {
             refuse(trial, why);
             return;
@@ -181,12 +200,15 @@ public final class Trials {
     private void judge(Trial trial) {
         TrialJudge judge = Objects.requireNonNull(trial.judge());
         long nowMs = time.milliseconds();
-        String fault = judge.evaluate(sample(trial, nowMs)).orElse("");
+        TrialSample sample = sample(trial, nowMs);
+        String fault = (trial.isOfRollout() ? judge.faults(sample) : judge.evaluate(sample)).orElse("");
         if (trial.plugin().bundle() == null
                 || Objects.requireNonNull(trial.plugin().bundle()).getState() != Bundle.ACTIVE) {
             fault = "its bundle has stopped by itself";
         }
         trial.plugin().trial(trial.lines(nowMs));
+        trial.fault(fault);
+        trial.uses(judge.uses());
         if (!fault.isEmpty()) {
             withdraw(trial, ServingState.REMOVED);
             report.takenOut(trial, previous(trial), fault);
@@ -241,17 +263,26 @@ public final class Trials {
                     "no plugin of this name is on trial: name=" + name + "; plugin:list state=trial shows those"));
             return;
         }
+        if (trial.isOfRollout()) {
+            outcome.complete(new Outcome(
+                    false, "a rollout decides on this plugin: name=" + name + "; see rollout:show, or rollout:abort"));
+            return;
+        }
         try {
-            PluginBundle previous = previous(trial);
-            count(trial);
-            deployment.keep(trial.plugin(), trial.copy());
-            end(trial);
-            outcome.complete(report.kept(trial, previous, who, "shell"));
+            outcome.complete(keepNow(trial, who));
         } catch (RefusedJarException why) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: " + why.line()));
         } catch (IOException fault) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: its jar cannot be copied: " + fault));
         }
+    }
+
+    Outcome keepNow(Trial trial, String who) throws RefusedJarException, IOException {
+        PluginBundle previous = previous(trial);
+        count(trial);
+        deployment.keep(trial.plugin(), trial.copy());
+        end(trial);
+        return report.kept(trial, previous, who, "shell");
     }
 
     /** Ends a trial and removes the plugin. Returns false if it is not on trial. */
@@ -260,6 +291,7 @@ public final class Trials {
         if (trial == null) {
             return false;
         }
+        trial.fault("the plugin was removed by " + who);
         count(trial);
         withdraw(trial, ServingState.REMOVED);
         outcome.complete(report.removed(trial, previous(trial), who));
@@ -286,6 +318,7 @@ public final class Trials {
     /** Ends a trial whose plugin has never served. */
     private void refuse(Trial trial, RefusedJarException why) {
         PluginBundle plugin = trial.plugin();
+        trial.fault(why.line());
         parts.drainer().stopNow(plugin);
         trial.begun().complete(report.refused(plugin.file(), why));
         end(trial);

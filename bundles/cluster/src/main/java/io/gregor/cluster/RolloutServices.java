@@ -1,0 +1,154 @@
+package io.gregor.cluster;
+
+import io.gregor.api.RequestFilter;
+import io.gregor.cluster.internal.rollout.NodeRollouts;
+import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.cluster.internal.rollout.SettingRollouts;
+import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.dispatch.DispatchView;
+import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.Role;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.Rollouts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Time;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Connects rollouts to the services of the node, and owns their threads, which exist only during one. Shared: any thread. */
+@Component(
+        immediate = true,
+        service = {})
+public final class RolloutServices implements RolloutHost {
+    /** One steers, and one watches the lease. */
+    private static final int THREADS = 2;
+
+    private static final long IDLE_S = 5;
+    private static final long STOP_LIMIT_MS = 2_000;
+
+    private final BundleContext context;
+    private final RolloutKind settings;
+    private final NodeRollouts rollouts;
+    private final List<ServiceRegistration<?>> registrations = new CopyOnWriteArrayList<>();
+    private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(
+            THREADS, EngineThread.daemons("gregor-rollout-"), new ThreadPoolExecutor.DiscardPolicy());
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<RolloutKind> kinds = List.of();
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
+
+    @Activate
+    public RolloutServices(
+            BundleContext context, @Reference Peers peers, @Reference LiveConfig live, @Reference Journal journal) {
+        this.context = context;
+        settings = new SettingRollouts(live);
+        rollouts = new NodeRollouts(this, peers, journal, live.journal());
+        threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
+        threads.allowCoreThreadTimeOut(true);
+        threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    @Activate
+    void activate() {
+        register(PeerOperation.class, rollouts, Map.of(PeerOperation.NAME, NodeRollouts.OPERATION));
+        register(Rollouts.class, rollouts, Map.of());
+    }
+
+    @Deactivate
+    void deactivate() {
+        rollouts.close(STOP_LIMIT_MS);
+        registrations.forEach(this::unregister);
+        threads.shutdown();
+    }
+
+    @Override
+    public RolloutKind kind(String name) {
+        return Stream.concat(Stream.of(settings), kinds.stream())
+                .filter(kind -> kind.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("this node cannot roll out kind=" + name));
+    }
+
+    @Override
+    public Map<String, DispatchView.ApiTotals> totals() {
+        return dispatchers.stream()
+                .max(Comparator.comparing(
+                        one -> Role.BROKER.property().equals(one.getKey().get(Role.PROPERTY))))
+                .map(one -> one.getValue().totals())
+                .orElse(Map.of());
+    }
+
+    /** The filter has no time budget, so that a pause of the process does not disable it. */
+    @Override
+    public Runnable addFilter(RequestFilter filter, Set<ApiKeys> apis) {
+        ServiceRegistration<?> registration = register(
+                RequestFilter.class,
+                filter,
+                Map.of(
+                        "component.name",
+                        filter.getClass().getName(),
+                        "api.key",
+                        apis.stream().mapToInt(api -> api.id).toArray(),
+                        Role.PROPERTY,
+                        Role.BROKER.property(),
+                        "service.ranking",
+                        Integer.MAX_VALUE,
+                        "filter.time.ms",
+                        Integer.MAX_VALUE,
+                        "filter.limit.ms",
+                        Integer.MAX_VALUE));
+        return () -> unregister(registration);
+    }
+
+    @Override
+    public void later(long delayMs, Runnable work) {
+        var unused = threads.schedule(work, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future, long limitMs) {
+        future.handle((value, fault) -> true)
+                .completeOnTimeout(false, limitMs, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    @Override
+    public Time time() {
+        return Time.SYSTEM;
+    }
+
+    private <T> ServiceRegistration<T> register(Class<T> type, T service, Map<String, Object> properties) {
+        ServiceRegistration<T> registration =
+                context.registerService(type, service, FrameworkUtil.asDictionary(properties));
+        registrations.add(registration);
+        return registration;
+    }
+
+    private void unregister(ServiceRegistration<?> registration) {
+        if (registrations.remove(registration)) {
+            registration.unregister();
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.gregor.cluster.internal.rollout;
+
+import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.cluster.ClusterNode;
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.internal.rollout.Rollouts;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The entry point for rollouts on one node: for its shell, and for the calls of other nodes. Shared: any thread. */
+public final class NodeRollouts implements Rollouts, PeerOperation {
+    /** The name of the {@link PeerOperation}. */
+    public static final String OPERATION = "rollout";
+
+    private final RolloutHost host;
+    private final Calls calls;
+    private final Participant participant;
+    private final AtomicReference<@Nullable Steered> steered = new AtomicReference<>();
+
+    private record Steered(Steering steering, CompletableFuture<Rollouts.Result> result) {}
+
+    /** Looks in {@code earlier}, the journal so far, for a rollout that a stop has interrupted. */
+    public NodeRollouts(RolloutHost host, Peers peers, Journal journal, List<JournalEntry> earlier) {
+        this.host = host;
+        this.calls = new Calls(peers);
+        RolloutJournal own = new RolloutJournal(journal);
+        this.participant = new Participant(host, calls, own, own.recover(earlier));
+    }
+
+    @Override
+    public CompletableFuture<Rollouts.Result> start(
+            String kind, Map<String, String> arguments, RolloutTerms terms, Consumer<String> progress) {
+        participant.checkFree();
+        Change change = host.kind(kind).read(arguments);
+        Steered next = new Steered(new Steering(host, calls, terms, progress), new CompletableFuture<>());
+        if (!steered.compareAndSet(null, next)) {
+            throw new IllegalArgumentException(
+                    "another rollout is in progress; wait for it, or end it with rollout:abort");
+        }
+        return next.result()
+                .completeAsync(
+                        () -> {
+                            try {
+                                return next.steering().run(change);
+                            } finally {
+                                steered.set(null);
+                            }
+                        },
+                        work -> host.later(0, work));
+    }
+
+    @Override
+    public List<Rollouts.NodeState> states() {
+        return statuses().entrySet().stream()
+                .map(one -> new Rollouts.NodeState(
+                        one.getKey(),
+                        one.getValue().rollout(),
+                        one.getValue().title(),
+                        one.getValue().text()))
+                .toList();
+    }
+
+    @Override
+    public String abort(String who) {
+        Status own = participant.status();
+        Status open = own.open()
+                ? own
+                : statuses().values().stream()
+                        .filter(Status::open)
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "no rollout is in progress; rollout:show shows the last one"));
+        try {
+            return calls.send(open.steerer(), new Call(Call.Step.ABORT, open.rollout(), who, null))
+                    .join()
+                    .status()
+                    .text();
+        } catch (CompletionException lost) {
+            return calls.statuses(nodes(), Call.of(Call.Step.EXPIRE, open.rollout())).values().stream()
+                    .filter(status -> status.rollout().equals(open.rollout()))
+                    .map(Status::text)
+                    .distinct()
+                    .collect(Collectors.joining("\n"));
+        }
+    }
+
+    @Override
+    public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
+        Call call = Calls.read(payload, Call.class);
+        String rollout = call.rollout();
+        CompletableFuture<?> ready =
+                call.step() == Call.Step.ABORT ? abortSteering(call) : CompletableFuture.completedFuture(call);
+        return ready.thenApply(done -> Calls.write(
+                switch (call.step()) {
+                    case PREPARE -> participant.prepare(rollout, Objects.requireNonNull(call.offer()));
+                    case BEGIN -> participant.begin(rollout);
+                    case POLL -> participant.poll(rollout);
+                    case KEEP -> participant.keep(rollout);
+                    case END -> participant.end(rollout, call.text());
+                    case EXPIRE -> participant.expire(rollout);
+                    case STATUS, ABORT -> Reply.of(participant.status());
+                }));
+    }
+
+    /** Ends this node's part, and gives a rollout that it steers this long to go back. */
+    public void close(long limitMs) {
+        Steered own = steered.get();
+        if (own != null) {
+            own.steering().abort("the steering node stops");
+            host.await(own.result(), limitMs);
+        }
+        Status status = participant.status();
+        if (status.open()) {
+            host.await(
+                    CompletableFuture.runAsync(
+                            () -> participant.end(
+                                    status.rollout(), status.kept() ? "kept" : "interrupted: the node stops"),
+                            work -> host.later(0, work)),
+                    limitMs);
+        }
+    }
+
+    private CompletableFuture<Rollouts.Result> abortSteering(Call call) {
+        Steered own = steered.get();
+        if (own == null || !own.steering().id().equals(call.rollout())) {
+            throw new IllegalArgumentException("it no longer steers rollout=" + call.rollout());
+        }
+        own.steering().abort("aborted by " + call.text());
+        return own.result();
+    }
+
+    private Map<Integer, Status> statuses() {
+        return calls.statuses(nodes(), Call.of(Call.Step.STATUS, ""));
+    }
+
+    private List<Integer> nodes() {
+        return calls.peers().nodes().stream().map(ClusterNode::id).toList();
+    }
+}

@@ -1,0 +1,193 @@
+package io.gregor.cluster.internal.rollout;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.rollout.Candidate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's part in one rollout at a time. Shared: any thread. The lock makes the steps take turns, although they
+ * block; {@link #status} does not take it.
+ *
+ * <pre>
+ *  free ──PREPARE──▶ waiting ──BEGIN──▶ on trial ──KEEP──▶ kept       END, or an expired lease, frees it in any state
+ * </pre>
+ *
+ * <p>Each step renews the lease. When it expires, the node keeps the change if another node has, because all had passed
+ * then. Otherwise it goes back.
+ */
+final class Participant {
+    static final long LEASE_MS = 20_000;
+
+    /** Responses to requests that the change has seen may still be on their way after the rollback. */
+    private static final long GUARD_LINGER_MS = 2_000;
+
+    private final RolloutHost host;
+    private final Calls calls;
+    private final RolloutJournal journal;
+    private volatile Status status;
+
+    @GuardedBy("this")
+    private @Nullable Part part;
+
+    @GuardedBy("this")
+    private long renewedMs;
+
+    private record Part(String who, List<Integer> nodes, Candidate candidate, ErrorGuard guard, Runnable removeGuard) {}
+
+    Participant(RolloutHost host, Calls calls, RolloutJournal journal, Status last) {
+        this.host = host;
+        this.calls = calls;
+        this.journal = journal;
+        this.status = last;
+    }
+
+    Status status() {
+        return status;
+    }
+
+    void checkFree() {
+        Status now = status;
+        if (now.open()) {
+            throw new IllegalArgumentException(
+                    "rollout=" + now.rollout() + " of " + now.title() + " is in progress, steered by node "
+                            + now.steerer() + "; wait for it, or end it with rollout:abort");
+        }
+    }
+
+    synchronized Reply prepare(String rollout, Call.Offer offer) {
+        checkFree();
+        Candidate candidate = host.kind(offer.change().kind()).prepare(offer.change(), offer.terms());
+        if (offer.terms().isDryRun()) {
+            candidate.close();
+        } else {
+            ErrorGuard guard = new ErrorGuard(host.time());
+            part = new Part(
+                    offer.terms().who(),
+                    offer.nodes(),
+                    candidate,
+                    guard,
+                    host.addFilter(guard, ErrorGuard.RETRY.keySet()));
+            status = new Status(
+                    rollout,
+                    offer.change().title(),
+                    offer.steerer(),
+                    true,
+                    false,
+                    "waiting, steered by node " + offer.steerer());
+            journal.add(offer.terms().who(), status);
+            renew();
+            host.later(LEASE_MS, () -> checkLease(rollout));
+        }
+        return new Reply(status, candidate.isNeeded(), candidate.effect(), -1, Traffic.NONE);
+    }
+
+    synchronized Reply begin(String rollout) {
+        Part own = current(rollout);
+        own.guard().beginTrial();
+        own.candidate().begin();
+        status = status.with("on trial, steered by node " + status.steerer() + ": "
+                + own.candidate().effect());
+        journal.add(own.who(), status);
+        renew();
+        return Reply.of(status);
+    }
+
+    synchronized Reply poll(String rollout) {
+        Part own = current(rollout);
+        renew();
+        long uses = own.candidate().uses().orElse(-1);
+        String fault = own.candidate().fault();
+        if (!fault.isEmpty()) {
+            throw new IllegalArgumentException(fault);
+        }
+        return new Reply(
+                status,
+                own.candidate().isNeeded(),
+                own.guard().hidden(),
+                uses,
+                own.guard().reveal(Traffic.of(host.totals())));
+    }
+
+    synchronized Reply keep(String rollout) {
+        if (!hasKept(status, rollout)) {
+            current(rollout).candidate().keep();
+            status = status.asKept();
+            renew();
+        }
+        return Reply.of(status);
+    }
+
+    synchronized Reply end(String rollout, String result) {
+        if (isOpen(rollout)) {
+            Part own = current(rollout);
+            String text = result;
+            try {
+                own.candidate().close();
+            } catch (RuntimeException fault) {
+                text = "not restored, restart this node: " + Calls.reason(fault) + "; " + result;
+            }
+            part = null;
+            status = status.ended(text);
+            journal.add(own.who(), status);
+            host.later(GUARD_LINGER_MS, own.removeGuard());
+        }
+        return Reply.of(status);
+    }
+
+    /** Ends the rollout without the steering node. */
+    synchronized Reply expire(String rollout) {
+        if (!isOpen(rollout)) {
+            return Reply.of(status);
+        }
+        int steerer = status.steerer();
+        String lost = "the steering node " + steerer + " was lost";
+        List<Integer> asked = current(rollout).nodes().stream()
+                .filter(node -> node != steerer)
+                .toList();
+        if (!status.kept()
+                && calls.statuses(asked, Call.of(Call.Step.STATUS, rollout)).values().stream()
+                        .noneMatch(other -> hasKept(other, rollout))) {
+            return end(rollout, "rolled back: " + lost);
+        }
+        try {
+            keep(rollout);
+            return end(rollout, "incomplete: kept here, but " + lost + " and may lack the change; roll it out again");
+        } catch (RuntimeException fault) {
+            return end(
+                    rollout,
+                    "incomplete: " + lost + ", and the change is kept elsewhere but not here: " + Calls.reason(fault));
+        }
+    }
+
+    private synchronized void checkLease(String rollout) {
+        long leftMs = renewedMs + LEASE_MS - host.time().hiResClockMs();
+        if (leftMs <= 0) {
+            expire(rollout);
+        } else if (isOpen(rollout)) {
+            host.later(leftMs, () -> checkLease(rollout));
+        }
+    }
+
+    @GuardedBy("this")
+    private void renew() {
+        renewedMs = host.time().hiResClockMs();
+    }
+
+    @GuardedBy("this")
+    private Part current(String rollout) {
+        if (part == null || !isOpen(rollout)) {
+            throw new IllegalArgumentException(
+                    "it has left the rollout" + (status.rollout().equals(rollout) ? " (" + status.text() + ")" : ""));
+        }
+        return part;
+    }
+
+    private boolean isOpen(String rollout) {
+        return status.open() && status.rollout().equals(rollout);
+    }
+
+    private static boolean hasKept(Status status, String rollout) {
+        return status.kept() && status.rollout().equals(rollout);
+    }
+}

@@ -1,0 +1,165 @@
+package io.gregor.cluster.internal.rollout;
+
+import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.SecretKeys;
+import io.gregor.internal.rollout.Candidate;
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.RolloutTerms;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cluster defaults as a kind of rollout. Each node tries the values in memory, and keeping them is one write to the
+ * metadata log. Immutable.
+ */
+public final class SettingRollouts implements RolloutKind {
+    private static final Set<String> OF_CONTROLLER = Set.of("min.insync.replicas", "unclean.leader.election.enable");
+    private static final Pattern DELETING = Pattern.compile(
+            "log\\.((local\\.)?retention\\..*|cleanup\\.policy|cleaner\\.(delete\\.retention|m..\\.compaction\\.lag)\\.ms)");
+
+    private final LiveConfig live;
+
+    public SettingRollouts(LiveConfig live) {
+        this.live = live;
+    }
+
+    @Override
+    public String name() {
+        return SETTINGS;
+    }
+
+    @Override
+    public Change read(Map<String, String> arguments) {
+        for (String key : arguments.keySet()) {
+            refuseIf(OF_CONTROLLER.contains(key), key, "the controller applies it to all nodes at once");
+            refuseIf(DELETING.matcher(key).matches(), key, "a rollback would not bring back deleted records");
+            refuseIf(SecretKeys.isSecret(key), key, "it is a secret");
+        }
+        return new Change(
+                SETTINGS,
+                arguments.entrySet().stream()
+                        .map(one -> one.getKey() + "=" + one.getValue())
+                        .collect(Collectors.joining(" ")),
+                Map.copyOf(arguments));
+    }
+
+    private static void refuseIf(boolean isRefused, String key, String reason) {
+        if (isRefused) {
+            throw new IllegalArgumentException(
+                    "key=" + key + " cannot be rolled out: " + reason + "; use config:set --cluster");
+        }
+    }
+
+    @Override
+    public Candidate prepare(Change change, RolloutTerms terms) {
+        Defaults defaults = new Defaults(new TreeMap<>(change.content()), terms.who());
+        defaults.store(true);
+        return defaults;
+    }
+
+    /** The values on one node. Immutable. */
+    private final class Defaults implements Candidate {
+        private final Map<String, String> values;
+        private final String who;
+        private final NodeConfig before = live.current();
+        private final Map<String, String> ofCluster = live.stored(Scope.CLUSTER);
+        private final Map<String, String> ofNode = live.stored(Scope.NODE);
+
+        Defaults(Map<String, String> values, String who) {
+            this.values = values;
+            this.who = who;
+        }
+
+        @Override
+        public boolean isNeeded() {
+            return values.keySet().stream()
+                    .anyMatch(key -> !ofNode.containsKey(key) && !Objects.equals(values.get(key), ofCluster.get(key)));
+        }
+
+        @Override
+        public String effect() {
+            return values.keySet().stream()
+                    .map(key -> ofNode.containsKey(key)
+                            ? "keeps its own " + key + "=" + ofNode.get(key) + " until config:unset deletes it there"
+                            : key + " " + shown(key) + " -> " + values.get(key))
+                    .collect(Collectors.joining(", "));
+        }
+
+        private String shown(String key) {
+            Object value = before.values().originals().get(key);
+            return before.isProvided(key)
+                    ? SecretKeys.HIDDEN
+                    : Objects.toString(value == null ? before.values().values().get(key) : value, "(none)");
+        }
+
+        @Override
+        public void begin() {
+            apply(values);
+        }
+
+        @Override
+        public String fault() {
+            Map<String, String> now = live.stored(Scope.CLUSTER);
+            return values.keySet().stream()
+                    .filter(key -> !Objects.equals(now.get(key), ofCluster.get(key))
+                            && !Objects.equals(now.get(key), values.get(key)))
+                    .map(key -> "the cluster default of " + key + " was changed meanwhile")
+                    .findFirst()
+                    .orElse("");
+        }
+
+        @Override
+        public OptionalLong uses() {
+            return OptionalLong.empty();
+        }
+
+        /** A node that has not read another node's write yet repeats it, and so waits until it has the values. */
+        @Override
+        public void keep() {
+            if (!live.stored(Scope.CLUSTER).entrySet().containsAll(values.entrySet())) {
+                store(false);
+            }
+        }
+
+        @Override
+        public void close() {
+            if (!live.triedDefaults().isEmpty()) {
+                apply(Map.of());
+            }
+        }
+
+        private void apply(Map<String, String> tried) {
+            Map<String, String> refused = live.tryDefaults(tried).join();
+            if (!refused.isEmpty()) {
+                throw new IllegalArgumentException("not applied: " + refused);
+            }
+        }
+
+        private void store(boolean isDryRun) {
+            Map<String, @Nullable String> proposed = new TreeMap<>();
+            values.forEach(proposed::put);
+            ApiError error = live.change(
+                            new LiveConfig.Proposal(who, RolloutJournal.SOURCE, Scope.CLUSTER, proposed, isDryRun))
+                    .join()
+                    .error();
+            if (!isDryRun && error.is(Errors.REQUEST_TIMED_OUT)) {
+                throw new IllegalArgumentException(
+                        "the controller did not confirm the cluster default, and may still store it for all nodes; check with config:show");
+            }
+            if (error.isFailure()) {
+                throw new IllegalArgumentException(error.messageWithFallback());
+            }
+        }
+    }
+}

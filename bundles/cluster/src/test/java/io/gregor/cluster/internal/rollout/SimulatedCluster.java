@@ -1,0 +1,280 @@
+package io.gregor.cluster.internal.rollout;
+
+import io.gregor.api.RequestFilter;
+import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.cluster.ClusterNode;
+import io.gregor.internal.cluster.PeerException;
+import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.dispatch.DispatchView;
+import io.gregor.internal.node.Role;
+import io.gregor.internal.rollout.Candidate;
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.testing.ManualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Time;
+
+/** Three brokers and a controller on one thread, with a clock that moves when a rollout waits. Owned by the test's thread. */
+final class SimulatedCluster {
+    static final int CONTROLLER = 9;
+
+    final ManualTime time = new ManualTime();
+    final List<String> progress = new ArrayList<>();
+    final Map<Integer, Node> nodes = new TreeMap<>();
+    int second;
+    private final List<Task> tasks = new ArrayList<>();
+
+    private record Task(long dueMs, Runnable work) {}
+
+    /** What a node serves in a second. */
+    record Load(int requests, int meanMs, Errors error, int errors, int connections) {
+        static final Load USUAL = of(100, 2);
+
+        static Load of(int requests, int meanMs) {
+            return new Load(requests, meanMs, Errors.NONE, 0, 0);
+        }
+
+        static Load failing(Errors error, int errors) {
+            return new Load(100, 2, error, errors, 0);
+        }
+    }
+
+    SimulatedCluster() {
+        List.of(1, 2, 3, CONTROLLER).forEach(id -> nodes.put(id, new Node(id)));
+    }
+
+    static RolloutTerms terms(Set<Integer> skipped, boolean allowsIdle, boolean isDryRun) {
+        return new RolloutTerms("alice", 10_000, 1, 2, skipped, true, allowsIdle, isDryRun);
+    }
+
+    Node node(int id) {
+        return nodes.get(id);
+    }
+
+    String rollOut() {
+        return rollOut(1, terms(Set.of(), false, false));
+    }
+
+    String rollOut(int steerer, RolloutTerms terms) {
+        return node(steerer)
+                .rollouts
+                .start("test", Map.of(), terms, progress::add)
+                .join()
+                .text();
+    }
+
+    List<Integer> having() {
+        return nodes.values().stream()
+                .filter(node -> node.has)
+                .map(node -> node.id)
+                .toList();
+    }
+
+    void after(long ms, Runnable work) {
+        tasks.add(new Task(time.milliseconds() + ms, work));
+    }
+
+    void pass(long ms) {
+        for (long passed = 0; passed < ms; passed += 1_000) {
+            time.advanceMs(1_000);
+            second++;
+            nodes.values().forEach(Node::serve);
+            List<Task> due = tasks.stream()
+                    .filter(task -> task.dueMs() <= time.milliseconds())
+                    .toList();
+            tasks.removeAll(due);
+            due.forEach(task -> task.work().run());
+        }
+    }
+
+    /** Everything around the rollouts of one node. */
+    final class Node implements RolloutHost, Peers, Journal, RolloutKind, Candidate {
+        final int id;
+        final List<JournalEntry> journal = new ArrayList<>();
+        final Map<Call.Step, Runnable> before = new EnumMap<>(Call.Step.class);
+        NodeRollouts rollouts;
+        Function<Node, Load> load = node -> Load.USUAL;
+        boolean isGregor = true;
+        boolean isFenced;
+        boolean isCutOff;
+        boolean has;
+        boolean isKept;
+        int secondsWithChange;
+        int filters;
+        private final Map<Errors, Long> results = new EnumMap<>(Errors.class);
+        private long requests;
+        private long ns;
+        private long connections;
+
+        Node(int id) {
+            this.id = id;
+            restart();
+        }
+
+        void restart() {
+            has = isKept;
+            rollouts = new NodeRollouts(this, this, this, List.copyOf(journal));
+        }
+
+        private void serve() {
+            secondsWithChange += has ? 1 : 0;
+            Load now = load.apply(this);
+            requests += now.requests();
+            ns += 1_000_000L * now.requests() * now.meanMs();
+            connections += now.connections();
+            results.merge(Errors.NONE, (long) now.requests() - now.errors(), Long::sum);
+            results.merge(now.error(), (long) now.errors(), Long::sum);
+        }
+
+        @Override
+        public Map<String, DispatchView.ApiTotals> totals() {
+            return Map.of(
+                    "Produce",
+                    new DispatchView.ApiTotals(requests, results, ns, 0),
+                    "ApiVersions",
+                    new DispatchView.ApiTotals(connections, Map.of(), 0, 0),
+                    DispatchView.FOLLOWER_FETCH,
+                    new DispatchView.ApiTotals(50L * second, Map.of(), 0, 0));
+        }
+
+        @Override
+        public RolloutKind kind(String name) {
+            return this;
+        }
+
+        @Override
+        public Runnable addFilter(RequestFilter filter, Set<ApiKeys> apis) {
+            filters++;
+            return () -> filters--;
+        }
+
+        @Override
+        public void later(long delayMs, Runnable work) {
+            if (delayMs == 0) {
+                work.run();
+            } else {
+                after(delayMs, work);
+            }
+        }
+
+        @Override
+        public void await(CompletableFuture<?> future, long limitMs) {
+            pass(limitMs);
+        }
+
+        @Override
+        public Time time() {
+            return time;
+        }
+
+        @Override
+        public List<ClusterNode> nodes() {
+            return nodes.values().stream()
+                    .map(node -> new ClusterNode(
+                            node.id,
+                            Set.of(node.id == CONTROLLER ? Role.CONTROLLER : Role.BROKER),
+                            node == this,
+                            node.isGregor,
+                            node.isFenced))
+                    .toList();
+        }
+
+        @Override
+        public CompletableFuture<byte[]> call(int to, String operation, byte[] payload, Duration timeout) {
+            throw new AssertionError("every call needs the secret");
+        }
+
+        @Override
+        public CompletableFuture<byte[]> callWithSecret(int to, String operation, byte[] payload, Duration timeout) {
+            try {
+                node(to).before
+                        .getOrDefault(Calls.read(payload, Call.class).step(), () -> {})
+                        .run();
+                return isCutOff || node(to).isCutOff
+                        ? CompletableFuture.failedFuture(
+                                new PeerException(PeerException.Kind.UNREACHABLE, to, "no response"))
+                        : node(to).rollouts.run(operation, id, payload).exceptionally(fault -> {
+                            throw new PeerException(PeerException.Kind.FAILED, to, Calls.reason(fault));
+                        });
+            } catch (IllegalArgumentException refused) {
+                return CompletableFuture.failedFuture(
+                        new PeerException(PeerException.Kind.FAILED, to, refused.getMessage()));
+            }
+        }
+
+        @Override
+        public void add(String who, String source, Map<String, String> was, Map<String, String> is, String result) {
+            journal.add(
+                    0, new JournalEntry(journal.size(), 0, who, source, LiveConfig.Scope.NODE, was, is, result, false));
+        }
+
+        @Override
+        public boolean isLast(String subject, String value) {
+            return false;
+        }
+
+        @Override
+        public String name() {
+            return "test";
+        }
+
+        @Override
+        public Change read(Map<String, String> arguments) {
+            return new Change("test", "a=b", arguments);
+        }
+
+        @Override
+        public Candidate prepare(Change change, RolloutTerms terms) {
+            return this;
+        }
+
+        @Override
+        public boolean isNeeded() {
+            return !isKept;
+        }
+
+        @Override
+        public String effect() {
+            return "old -> new";
+        }
+
+        @Override
+        public void begin() {
+            has = true;
+        }
+
+        @Override
+        public String fault() {
+            return "";
+        }
+
+        @Override
+        public OptionalLong uses() {
+            return OptionalLong.empty();
+        }
+
+        @Override
+        public void keep() {
+            isKept = true;
+        }
+
+        @Override
+        public void close() {
+            has = isKept;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.gregor.internal.rollout;
+
+import java.util.OptionalLong;
+
+/**
+ * A change on one node. Until it is kept, nothing of it may survive a restart. Handed from thread to thread; methods may
+ * block. A refusal is an {@link IllegalArgumentException} with one line for the operator.
+ *
+ * <pre>
+ *  prepared ──begin──▶ on trial ──keep──▶ kept        close follows in any state
+ * </pre>
+ */
+public interface Candidate {
+    /** Whether it makes a difference on this node. If not, it is kept without {@link #begin}. */
+    boolean isNeeded();
+
+    /** What it does on this node, such as {@code 1.0.0 -> 1.1.0}. */
+    String effect();
+
+    /** Puts it into effect for all connections. */
+    void begin();
+
+    /** Why it must go back, as far as this node can tell alone; empty if all is well. */
+    String fault();
+
+    /** How often it was used; empty if every request of a client is a use. */
+    OptionalLong uses();
+
+    /** Makes it permanent. */
+    void keep();
+
+    /** Restores the previous state unless it was kept, and frees what it holds. */
+    void close();
+}

@@ -1,0 +1,24 @@
+package io.gregor.internal.rollout;
+
+import java.util.Map;
+
+/**
+ * A kind of change that can be rolled out. One service for each kind. Shared: any thread that may block. A refusal is an
+ * {@link IllegalArgumentException} with one line for the operator.
+ */
+public interface RolloutKind {
+    /** Its only argument has the same name: the absolute path of a jar, or the name of a live plugin. */
+    String PLUGIN = "plugin";
+
+    /** Its arguments are the keys and their values. */
+    String SETTINGS = "settings";
+
+    /** The name, which is the same on all nodes. */
+    String name();
+
+    /** Makes the change from the arguments of a command, on the steering node. */
+    Change read(Map<String, String> arguments);
+
+    /** Checks the change on this node, and changes nothing. */
+    Candidate prepare(Change change, RolloutTerms terms);
+}

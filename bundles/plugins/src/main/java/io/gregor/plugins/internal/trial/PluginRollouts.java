@@ -1,0 +1,260 @@
+package io.gregor.plugins.internal.trial;
+
+import io.gregor.api.RequestFilter;
+import io.gregor.api.RequestHandler;
+import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.rollout.Candidate;
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.deploy.OfferedService;
+import io.gregor.plugins.internal.deploy.PluginBundle;
+import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.RefusedJarException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+
+/**
+ * Plugins as a kind of rollout: a trial on all connections of a node. Each node puts the jar that it receives through its
+ * own checks. Shared: any thread; the work runs on the deployer thread.
+ */
+public final class PluginRollouts implements RolloutKind {
+    private static final String FILE = "file";
+    private static final String JAR = "jar";
+    private static final long MAX_JAR_BYTES = 32L << 20;
+    private static final long STEP_LIMIT_S = 60;
+    private static final int ALL_CONNECTIONS = 100;
+
+    private final Deployment deployment;
+    private final Trials trials;
+    private final Executor deployer;
+    private final Path copies;
+
+    private interface Step<T> {
+        T run() throws RefusedJarException, IOException;
+    }
+
+    /** Keeps received jars below {@code copies}. */
+    public PluginRollouts(Deployment deployment, Trials trials, Executor deployer, Path copies) {
+        this.deployment = deployment;
+        this.trials = trials;
+        this.deployer = deployer;
+        this.copies = copies;
+    }
+
+    @Override
+    public String name() {
+        return PLUGIN;
+    }
+
+    @Override
+    public Change read(Map<String, String> arguments) {
+        String typed = arguments.getOrDefault(PLUGIN, "");
+        return onDeployer(() -> typed.startsWith("/") ? readJar(Path.of(typed).normalize()) : readLive(typed));
+    }
+
+    private Change readLive(String name) throws RefusedJarException, IOException {
+        PluginBundle live = deployment.shown().stream()
+                .filter(one -> one.state() == Plugins.State.LIVE)
+                .filter(one -> one.name().equals(name) || one.file().endsWith(name))
+                .findFirst()
+                .orElseThrow(() -> new RefusedJarException(
+                        "no live plugin: name=" + name, "give a name from plugin:list, or the absolute path of a jar"));
+        Change change = readJar(live.file());
+        if (!change.title().equals(live.name() + " " + live.version())) {
+            throw new RefusedJarException(
+                    "file=" + live.file() + " no longer holds the live version " + live.version(),
+                    "give the absolute path of a jar");
+        }
+        return change;
+    }
+
+    private Change readJar(Path jar) throws RefusedJarException, IOException {
+        if (!Files.isRegularFile(jar)) {
+            throw new RefusedJarException("no jar: file=" + jar, "give its path on the machine of this node");
+        }
+        if (Files.size(jar) > MAX_JAR_BYTES) {
+            throw new RefusedJarException(
+                    "jar too large: sizeBytes=" + Files.size(jar) + " limitBytes=" + MAX_JAR_BYTES,
+                    "copy it into deploy/ of each node");
+        }
+        JarIntake.CheckedJar taken = take(jar);
+        try {
+            String content = Base64.getEncoder().encodeToString(Files.readAllBytes(taken.copy()));
+            return new Change(
+                    PLUGIN,
+                    taken.manifest().symbolicName() + " " + taken.manifest().version(),
+                    Map.of(FILE, String.valueOf(jar.getFileName()), JAR, content));
+        } finally {
+            Files.delete(taken.copy());
+        }
+    }
+
+    @Override
+    public Candidate prepare(Change change, RolloutTerms terms) {
+        String file = change.content().getOrDefault(FILE, "");
+        if (!file.matches("[^./][^/]*\\.jar")) {
+            throw new IllegalArgumentException("file=" + file + " would not be deployed; name it like plugin.jar");
+        }
+        byte[] content = Base64.getDecoder().decode(change.content().getOrDefault(JAR, ""));
+        return onDeployer(() -> {
+            Path directory = Files.createTempDirectory(Files.createDirectories(copies), "rollout");
+            try {
+                Path jar = Files.write(directory.resolve(file), content);
+                Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString("rw-------"));
+                return new ReceivedJar(directory, jar, terms);
+            } catch (RefusedJarException | IOException refused) {
+                Utils.delete(directory.toFile());
+                throw refused;
+            }
+        });
+    }
+
+    private JarIntake.CheckedJar take(Path jar) throws RefusedJarException, IOException {
+        return deployment
+                .parts()
+                .intake()
+                .take(jar)
+                .orElseThrow(() -> new RefusedJarException(
+                        "file=" + jar.getFileName() + " is not a complete jar", "copy it again"));
+    }
+
+    private <T> T onDeployer(Step<T> step) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        deployer.execute(() -> {
+            try {
+                result.complete(step.run());
+            } catch (RefusedJarException | IOException | RuntimeException fault) {
+                result.completeExceptionally(fault);
+            }
+        });
+        return await(result);
+    }
+
+    private static <T> T await(CompletableFuture<T> result) {
+        try {
+            return result.copy().orTimeout(STEP_LIMIT_S, TimeUnit.SECONDS).join();
+        } catch (CompletionException failed) {
+            throw new IllegalArgumentException(
+                    failed.getCause() instanceof RefusedJarException why
+                            ? why.line()
+                            : "the jar cannot be handled: " + failed.getCause(),
+                    failed);
+        }
+    }
+
+    /** A jar that has passed this node's checks. Handed between the rollout's threads and the deployer thread. */
+    private final class ReceivedJar implements Candidate {
+        private final Path directory;
+        private final Path jar;
+        private final RolloutTerms terms;
+        private final boolean isNeeded;
+        private final String effect;
+        private volatile @Nullable Trial trial;
+        private boolean hasOwnUses = true;
+
+        ReceivedJar(Path directory, Path jar, RolloutTerms terms) throws RefusedJarException, IOException {
+            this.directory = directory;
+            this.jar = jar;
+            this.terms = terms;
+            JarIntake.CheckedJar taken = take(jar);
+            Files.delete(taken.copy());
+            String name = taken.manifest().symbolicName();
+            String version = taken.manifest().version().toString();
+            trials.checkName(name);
+            deployment.placeOf(name, jar);
+            PluginBundle serving = deployment.serving(name);
+            isNeeded = serving == null
+                    || serving.isStock()
+                    || !serving.version().equals(version)
+                    || Files.mismatch(serving.file(), jar) >= 0;
+            effect = isNeeded
+                    ? (serving == null ? "(none)" : serving.version()) + " -> " + version
+                    : "has this jar already, and keeps it in any case";
+        }
+
+        @Override
+        public boolean isNeeded() {
+            return isNeeded;
+        }
+
+        @Override
+        public String effect() {
+            return effect;
+        }
+
+        @Override
+        public void begin() {
+            Plugins.Terms limits =
+                    new Plugins.Terms(ALL_CONNECTIONS, Duration.ZERO, terms.errorPercent(), terms.latencyFactor());
+            Trial begun = onDeployer(() -> {
+                Trial made = trials.beginForRollout(jar, take(jar), limits, terms.who());
+                trial = made;
+                return made;
+            });
+            if (!await(begun.begun()).isDone()) {
+                throw new IllegalArgumentException(begun.fault());
+            }
+            hasOwnUses = onDeployer(() -> hasOwnUses(begun.plugin().bundle()));
+        }
+
+        /** The calls of services such as an authorizer are not counted. A bundle without services is not used at all. */
+        private static boolean hasOwnUses(@Nullable Bundle bundle) {
+            List<OfferedService> services = bundle == null ? List.of() : OfferedService.of(bundle);
+            return services.isEmpty()
+                    || services.stream().anyMatch(one -> one.isA(RequestHandler.class) || one.isA(RequestFilter.class));
+        }
+
+        @Override
+        public String fault() {
+            Trial begun = trial;
+            return begun == null ? "" : begun.fault();
+        }
+
+        @Override
+        public OptionalLong uses() {
+            Trial begun = trial;
+            return begun != null && hasOwnUses ? OptionalLong.of(begun.uses()) : OptionalLong.empty();
+        }
+
+        @Override
+        public void keep() {
+            Trial begun = trial;
+            if (begun != null) {
+                onDeployer(() -> {
+                    if (!trials.has(begun)) {
+                        throw new RefusedJarException(begun.fault(), "its trial has ended");
+                    }
+                    return trials.keepNow(begun, terms.who());
+                });
+            }
+        }
+
+        @Override
+        public void close() {
+            onDeployer(() -> {
+                Trial begun = trial;
+                if (begun != null && trials.has(begun)) {
+                    trials.remove(begun.plugin().name(), terms.who(), new CompletableFuture<>());
+                }
+                Utils.delete(directory.toFile());
+                return directory;
+            });
+        }
+    }
+}

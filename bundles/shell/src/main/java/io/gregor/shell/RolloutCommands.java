@@ -1,0 +1,91 @@
+package io.gregor.shell;
+
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.internal.rollout.Rollouts;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.TrialTerms;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Descriptor;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Commands about rollouts, and what the commands that start one have in common. Shared: any thread. */
+@Component(service = RolloutCommands.class, immediate = true)
+@ShellScope(
+        scope = "rollout",
+        function = {"show", "abort"},
+        example = {"rollout:show", "rollout:abort"})
+public final class RolloutCommands {
+    static final String FOR =
+            "[--for TIME]: how long the first node is watched; default 30s. The others get at most 10s";
+    static final String MAX_ERRORS = "[--max-errors N%]: how far an error rate may exceed the expected one; default 1%";
+    static final String MAX_LATENCY =
+            "[--max-latency Nx]: the latency limit, as a multiple of the expected one; default 2x";
+    static final String SKIP = "[--skip NODE]...: leaves out a node, such as one that is down";
+    static final String ALLOW_IDLE = "[--allow-idle]: goes on even if the first node has too little traffic to tell";
+    static final String DRY_RUN = "[--dry-run]: has every node check the change without applying it";
+
+    private static final Duration PROGRESS = Duration.ofMillis(100);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Rollouts rollouts;
+
+    @Descriptor("the current or last rollout of each node")
+    public String show() {
+        Table table = new Table("NODE", "ROLLOUT", "CHANGE", "STATE");
+        present().states().forEach(one -> table.add(one.node(), one.rollout(), one.change(), one.state()));
+        return table.draw();
+    }
+
+    @Descriptor("ends the rollout in progress, from any broker; all nodes go back")
+    public String abort(CommandSession session) {
+        return present().abort(Caller.of(session).user());
+    }
+
+    /** Runs a rollout and prints its progress. */
+    String run(
+            CommandSession session,
+            String kind,
+            Map<String, String> arguments,
+            ParsedArguments words,
+            boolean hasControllers) {
+        RolloutTerms terms = TrialTerms.ofRollout(words, Caller.of(session).user(), hasControllers);
+        BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+        ProgressWaiter waiter = new ProgressWaiter(session.getConsole(), () -> drain(lines), PROGRESS);
+        Rollouts.Result result = waiter.until(
+                present().start(kind, arguments, terms, lines::add),
+                "the rollout continues, rollout:show shows its state");
+        waiter.showProgress();
+        if (!result.isDone()) {
+            throw new IllegalArgumentException(result.text());
+        }
+        return result.text();
+    }
+
+    private static String drain(BlockingQueue<String> lines) {
+        List<String> taken = new ArrayList<>();
+        lines.drainTo(taken);
+        return String.join("\n", taken);
+    }
+
+    private Rollouts present() {
+        Rollouts now = rollouts;
+        if (now == null) {
+            throw new IllegalArgumentException(
+                    "there are no rollouts yet: the node is still starting or stops, node:show shows which");
+        }
+        return now;
+    }
+}

@@ -1,0 +1,135 @@
+package io.gregor.itest.plugins;
+
+import static io.gregor.itest.cluster.Waits.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.SharedCluster;
+import io.gregor.itest.cluster.Cluster;
+import io.gregor.itest.cluster.Waits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rollouts beside a producer with default settings, which must not see an error. */
+public class RolloutCases {
+    /** A busy machine is slow for no reason of the change. */
+    private static final String ANY_LATENCY = " --max-latency 1000x";
+
+    private static final String BRIEFLY = " --for 1s --max-errors 100%" + ANY_LATENCY;
+
+    private final Queue<Exception> errors = new ConcurrentLinkedQueue<>();
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
+
+    @TempDir
+    private Path jars;
+
+    private Cluster cluster;
+    private KafkaProducer<String, String> producer;
+
+    @BeforeEach
+    void produce() {
+        cluster = SharedCluster.borrow();
+        producer = cluster.clients().producer();
+        for (int broker : Cluster.BROKERS) {
+            TopicPartition partition = cluster.topics().create("rollout-" + System.nanoTime(), List.of(broker));
+            ProducerRecord<String, String> record = new ProducerRecord<>(partition.topic(), "x".repeat(200));
+            Waits.get(producer.send(record));
+            var unused = threads.scheduleWithFixedDelay(() -> send(record), 0, 100, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void send(ProducerRecord<String, String> record) {
+        var unused = producer.send(record, (stored, error) -> {
+            if (error != null) {
+                errors.add(error);
+            }
+        });
+    }
+
+    @AfterEach
+    void noClientNoticed() {
+        threads.shutdown();
+        cluster.shell(1, "rollout:abort");
+        Cluster.BROKERS.forEach(broker -> cluster.shell(broker, "plugin:remove " + RolloutJars.NAME));
+        soon().until(threads::isTerminated);
+        producer.close();
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void pluginOfOneNodeReachesAllAndItsBadSuccessorOnlyOne() throws IOException {
+        Path good = RolloutJars.good(deploy(1));
+        soon().until(() -> shell(1, 0, "plugin:list state=live").contains(RolloutJars.NAME));
+
+        assertThat(shell(1, 0, "plugin:rollout " + RolloutJars.NAME + " --allow-idle" + BRIEFLY))
+                .contains("node 1: has this jar already", "rolled out", "nodes=1,2,3");
+        assertThat(shell(1, 1, "plugin:rollout " + RolloutJars.throwing(jars) + " --for 2s" + ANY_LATENCY))
+                .contains("rolled back: node", "failed requests")
+                .containsOnlyOnce("on trial for");
+
+        for (int broker : Cluster.BROKERS) {
+            assertThat(deploy(broker).resolve(good.getFileName())).hasSameBinaryContentAs(good);
+            soon().untilAsserted(() -> assertThat(shell(broker, 0, "plugin:list " + RolloutJars.NAME))
+                    .contains("1.0.0", "live")
+                    .doesNotContain("1.1.0"));
+        }
+    }
+
+    @Test
+    void badSettingGoesBackAndAGoodOneBecomesTheClusterDefault() {
+        assertThat(shell(1, 1, "config:rollout message.max.bytes=128" + ANY_LATENCY))
+                .contains("rolled back: node", "MESSAGE_TOO_LARGE")
+                .containsOnlyOnce("on trial for");
+        assertThat(shell(2, 0, "config:show message.max.bytes")).contains("value        1048588");
+
+        assertThat(shell(1, 0, "config:rollout message.max.bytes=2000000 --allow-idle" + BRIEFLY))
+                .contains("rolled out", "nodes=1,2,3,100");
+        for (int broker : Cluster.BROKERS) {
+            assertThat(shell(broker, 0, "config:show message.max.bytes"))
+                    .contains("value        2000000", "dynamic, all nodes");
+        }
+    }
+
+    @Test
+    void anotherBrokerShowsAndAbortsARolloutAndCannotStartASecond() {
+        Future<String> first = threads.submit(
+                () -> shell(1, 1, "config:rollout queued.max.requests=600 --for 4m --max-errors 100%" + ANY_LATENCY));
+        soon().until(() -> Cluster.BROKERS.stream().anyMatch(this::hasValueOnTrial));
+
+        assertThat(shell(3, 0, "rollout:show")).contains("queued.max.requests=600", "steered by node 1");
+        assertThat(shell(3, 1, "config:rollout queued.max.requests=700")).contains("is in progress");
+        assertThat(shell(3, 0, "rollout:abort")).contains("rolled back: aborted by");
+
+        assertThat(Waits.get(first)).contains("rolled back: aborted by");
+        assertThat(Cluster.BROKERS).noneMatch(this::hasValueOnTrial);
+        soon().until(() -> shell(2, 0, "change:list source=rollout").contains("aborted by"));
+    }
+
+    private boolean hasValueOnTrial(int broker) {
+        return cluster.shell(broker, "config:show queued.max.requests").output().contains("on trial");
+    }
+
+    private Path deploy(int broker) {
+        return cluster.spec(broker).home().resolve("deploy");
+    }
+
+    private String shell(int node, int status, String command) {
+        var finished = cluster.shell(node, command);
+        assertThat(finished.output()).as("log lines stay out of the shell").doesNotContain("] INFO ");
+        assertThat(finished.status()).as("%s: %s", command, finished.output()).isEqualTo(status);
+        return finished.output();
+    }
+}
