@@ -5,6 +5,7 @@ import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.RolloutCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
+import io.gregor.itest.replication.InterBrokerCases;
 import io.gregor.itest.replication.MembershipCases;
 import io.gregor.itest.replication.ReassignmentCases;
 import io.gregor.itest.replication.ReplicaBeanCases;
@@ -21,6 +22,9 @@ class ClusterIT {
 
     @Nested
     class Follower extends FollowerCases {}
+
+    @Nested
+    class InterBroker extends InterBrokerCases {}
 
     @Nested
     class Membership extends MembershipCases {}

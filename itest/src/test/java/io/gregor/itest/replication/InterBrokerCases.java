@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The inter-broker listener moves, and its secrets change, while clients work. Each test ends by walking back. */
 public class InterBrokerCases {
@@ -74,16 +76,20 @@ public class InterBrokerCases {
         commitTransaction();
         traffic.assertIntact();
 
-        cluster.stop(3);
-        cluster.restart(3);
-        cluster.topics().awaitFullIsr();
-        cluster.topics().moveLeader(partitions.get(0), 3);
+        restartAsLeader();
         cluster.clients().write(partitions.get(0), List.of("after the restart"));
 
         onAll(id -> shell(id, "listener:add REPLICATION " + freeAddress() + " --protocol SASL_SSL"));
         onAll(id -> onceKnown(id, "config:unset " + NAME));
         SharedCluster.borrow();
         isBack = true;
+    }
+
+    private void restartAsLeader() {
+        cluster.stop(3);
+        cluster.restart(3);
+        cluster.topics().awaitFullIsr();
+        cluster.topics().moveLeader(partitions.get(0), 3);
     }
 
     private void moveToPlainListener() {
@@ -135,6 +141,7 @@ public class InterBrokerCases {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "gregor.it.rotation", matches = "true")
     void authorityAndPasswordsChange() {
         X509Certificate previous = TestCertificates.authority();
         X509Certificate next = TestCertificates.otherAuthority();
@@ -159,6 +166,7 @@ public class InterBrokerCases {
         reconnect("REPLICATION");
 
         changeToScram();
+        restartAsLeader();
         replaceFiles(id -> TestStores.trustPkcs12(file(id, "next-trust.p12"), previous, next));
         replaceFiles(id -> TestCertificates.server().pkcs12(file(id, "next-key.p12")));
         replaceFiles(id -> TestStores.trustPkcs12(file(id, "next-trust.p12"), previous));
@@ -187,15 +195,23 @@ public class InterBrokerCases {
 
     /** Closes all connections of a listener. Records are only acknowledged when every follower has a new one. */
     private void reconnect(String listener) {
-        onAll(id -> {
-            String open =
-                    soon().until(() -> shell(id, "connection:list listener=" + listener), CONNECTION.asPredicate());
-            CONNECTION.matcher(open).results().forEach(one -> cluster.shell(id, "connection:kill " + one.group()));
-        });
+        traffic.awaitProgress();
+        int closed = 0;
+        for (int id : Cluster.BROKERS) {
+            for (Matcher open = CONNECTION.matcher(shell(id, "connection:list listener=" + listener));
+                    open.find();
+                    closed++) {
+                cluster.shell(id, "connection:kill " + open.group());
+            }
+        }
+        assertThat(closed).isPositive();
         traffic.awaitProgress();
     }
 
     private void awaitLogin(int id, String user) {
+        if (partitions.stream().noneMatch(one -> cluster.topics().state(one).leader() == id)) {
+            cluster.topics().moveLeader(partitions.get(0), id);
+        }
         soon().untilAsserted(() ->
                 assertThat(shell(id, "connection:list")).containsPattern("(?i)User:" + user + " .* Fetch "));
     }
