@@ -85,8 +85,9 @@ class RefusedChangesLeaveNoTraceIT {
                         "advertised.listeners=" + own + ",NOSUCH://127.0.0.1:9"),
                 new Refused("listener without a protocol", "NOMAP", node.listeners("NOMAP://127.0.0.1:" + freePort())),
                 new Refused(
-                        "the brokers' own listener moved",
-                        "PLAINTEXT",
+                        "the brokers' own listener moved, but advertised as before",
+                        "set advertised.listeners in the same change",
+                        "advertised.listeners=" + own,
                         "listeners=PLAINTEXT://127.0.0.1:" + freePort() + ",CONTROLLER://127.0.0.1:" + controller),
                 new Refused(
                         "the controllers' listener moved",
