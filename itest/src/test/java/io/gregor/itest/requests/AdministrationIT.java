@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 class AdministrationIT {
     /** Keys that Kafka too describes as dynamic, but that change only per listener, per topic, or not at all. */
     private static final Pattern CHANGED_OTHERWISE =
-            Pattern.compile("ssl\\.|sasl\\.|principal\\.builder\\.class|config\\.providers|min\\.insync\\.replicas");
+            Pattern.compile("ssl\\.|sasl\\.|principal\\.builder\\.class|config\\.providers|min\\.insync\\.replicas"
+                    + "|security\\.inter\\.broker\\.protocol");
 
     private static GregorProcess node;
     private static Admin admin;
