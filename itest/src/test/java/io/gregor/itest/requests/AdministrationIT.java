@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class AdministrationIT {
-    /** Keys that Kafka too describes as dynamic, but that change only per listener, per topic, or not at all. */
+    /** Dynamic keys that change only per listener, per topic, in place of another key or, as in Kafka, not at all. */
     private static final Pattern CHANGED_OTHERWISE =
             Pattern.compile("ssl\\.|sasl\\.|principal\\.builder\\.class|config\\.providers|min\\.insync\\.replicas"
                     + "|security\\.inter\\.broker\\.protocol");
