@@ -1,4 +1,4 @@
-package io.gregor.itest.start;
+package io.gregor.itest.longrun;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code gregor demo} without a terminal, in an ASCII locale, with its first port taken. */
+@EnabledIfSystemProperty(named = "gregor.it.demo", matches = "true")
 class DemoIT {
     private static final int PORTS = 5;
 
