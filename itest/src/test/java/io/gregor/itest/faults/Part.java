@@ -33,6 +33,9 @@ public interface Part extends AutoCloseable {
     /** Called when the cluster serves, before the workload starts. */
     default void ready() {}
 
+    /** Edits {@link Testbed#clientSettings}. */
+    default void clientSettings(boolean isLibrdkafka, Map<String, String> settings) {}
+
     /** Called when the cluster has healed after the last fault, for checks of the part's own. */
     default void verify() {}
 

@@ -1,7 +1,9 @@
 package io.gregor.itest.faults;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Shared: any thread. The cluster under test. */
@@ -31,6 +33,12 @@ public interface Testbed {
 
     /** Stops an added broker for good. The caller moves its replicas away before, and unregisters it afterwards. */
     void remove(Node broker);
+
+    /** What a client of the workload needs to connect, including {@code bootstrap.servers}. */
+    Map<String, String> clientSettings(boolean isLibrdkafka);
+
+    /** Zero during a fault, and otherwise the time since the last one ended. */
+    Duration calmFor();
 
     Timeline timeline();
 }
