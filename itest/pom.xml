@@ -105,6 +105,17 @@
             <id>licenses</id>
             <phase>none</phase>
           </execution>
+          <!-- For faults/run. -->
+          <execution>
+            <id>classpath</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/classpath.txt</outputFile>
+            </configuration>
+          </execution>
           <execution>
             <id>agent</id>
             <phase>pre-integration-test</phase>

@@ -24,13 +24,13 @@ import org.apache.kafka.common.utils.Utils;
  * Has the distribution's class archive written before the first test's node starts. The archive holds the classes of the
  * first node that stops, so this one uses what most tests use. Owned by the test thread.
  */
-final class WarmClassArchive {
+public final class WarmClassArchive {
     private static boolean isEnsured;
 
     private WarmClassArchive() {}
 
     /** Waits if another test JVM is writing the archive. */
-    static void ensure() {
+    public static void ensure() {
         if (isEnsured) {
             return;
         }

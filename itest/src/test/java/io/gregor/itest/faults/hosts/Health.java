@@ -1,0 +1,104 @@
+package io.gregor.itest.faults.hosts;
+
+import static io.gregor.itest.cluster.Waits.get;
+
+import io.gregor.itest.faults.Node;
+import io.gregor.itest.faults.Schedule;
+import io.gregor.itest.faults.Testbed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+
+/** Immutable. Asks the cluster whether it is whole. */
+public record Health(Testbed testbed) {
+    private static final Duration START_LIMIT = Duration.ofMinutes(3);
+
+    /** Waits until each voter's broker responds. */
+    void awaitResponses() {
+        await(START_LIMIT, this::brokerComplaints).stream().findFirst().ifPresent(complaint -> {
+            throw new IllegalStateException(complaint);
+        });
+    }
+
+    /** Waits until brokers respond, voters follow their leader and all ISRs are full. Returns what is still wrong. */
+    public List<String> awaitWhole(Duration limit) {
+        return await(limit, () -> Stream.of(brokerComplaints(), quorumComplaints(), partitionComplaints())
+                .flatMap(complaints -> complaints));
+    }
+
+    private List<String> await(Duration limit, Supplier<Stream<String>> check) {
+        Instant deadline = Instant.now().plus(limit);
+        while (true) {
+            List<String> complaints;
+            try {
+                complaints = check.get().toList();
+            } catch (IllegalStateException noResponse) {
+                complaints = List.of("not all nodes respond: " + noResponse.getMessage());
+            }
+            if (complaints.isEmpty()
+                    || Instant.now().isAfter(deadline)
+                    || !testbed.voters().stream().allMatch(Node::isAlive)) {
+                return complaints;
+            }
+            Schedule.pass(Duration.ofMillis(500));
+        }
+    }
+
+    private Stream<String> brokerComplaints() {
+        List<Integer> ids = testbed.voters().stream().map(Node::id).toList();
+        return get(testbed.admin().describeLogDirs(ids).allDescriptions()).entrySet().stream()
+                .filter(broker -> broker.getValue().values().stream().anyMatch(logDir -> logDir.error() != null))
+                .map(broker -> "the log directory of node " + broker.getKey() + " is offline");
+    }
+
+    private Stream<String> quorumComplaints() {
+        long committed = quorum().highWatermark();
+        return quorum().voters().stream()
+                .filter(voter -> voter.logEndOffset() < committed)
+                .map(voter -> "voter " + voter.replicaId() + " lags");
+    }
+
+    private Stream<String> partitionComplaints() {
+        return partitions().entrySet().stream()
+                .filter(partition -> !isWhole(partition.getValue()))
+                .map(partition -> "%s has isr=%s of replicas=%s"
+                        .formatted(
+                                partition.getKey(),
+                                ids(partition.getValue().isr()),
+                                ids(partition.getValue().replicas())));
+    }
+
+    private static boolean isWhole(TopicPartitionInfo partition) {
+        return partition.leader() != null
+                && partition.isr().size() == partition.replicas().size();
+    }
+
+    public static List<Integer> ids(List<org.apache.kafka.common.Node> brokers) {
+        return brokers.stream().map(broker -> broker.id()).toList();
+    }
+
+    public QuorumInfo quorum() {
+        return get(testbed.admin().describeMetadataQuorum().quorumInfo());
+    }
+
+    /** All partitions, including the coordinators'. */
+    public Map<TopicPartition, TopicPartitionInfo> partitions() {
+        Admin admin = testbed.admin();
+        Set<String> names =
+                get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        Map<TopicPartition, TopicPartitionInfo> partitions = new HashMap<>();
+        get(admin.describeTopics(names).allTopicNames()).forEach((name, topic) -> topic.partitions()
+                .forEach(partition -> partitions.put(new TopicPartition(name, partition.partition()), partition)));
+        return partitions;
+    }
+}

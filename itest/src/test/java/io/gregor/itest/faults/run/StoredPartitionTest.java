@@ -1,0 +1,80 @@
+package io.gregor.itest.faults.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoredPartitionTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void ignoresWhatIsAboveTheHighWatermark() throws IOException {
+        assertThat(compareTwoOffsets(replica("a", "b", "c"), replica("a", "b", "x")))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void findsAnotherRecord() {
+        assertThatThrownBy(() -> compareTwoOffsets(replica("a", "b"), replica("a", "x")))
+                .hasMessageContaining("partition=t-0 offset=1");
+    }
+
+    @Test
+    void findsAShortReplica() {
+        assertThatThrownBy(() -> compareTwoOffsets(replica("a", "b"), replica("a")))
+                .hasMessageContaining("offset=1");
+    }
+
+    @Test
+    void findsThatAllReplicasAreMissing() {
+        assertThatThrownBy(() -> compareTwoOffsets(replica(), replica())).hasMessageContaining("offset=0");
+    }
+
+    @Test
+    void findsAFlippedBit() throws IOException {
+        Path corrupt = replica("a", "b");
+        byte[] bytes = Files.readAllBytes(corrupt.resolve("t-0/1.log"));
+        bytes[bytes.length - 2] ^= 1;
+        Files.write(corrupt.resolve("t-0/1.log"), bytes);
+
+        assertThatThrownBy(() -> compareTwoOffsets(replica("a", "b"), corrupt))
+                .hasMessageContaining("corrupt batch: offset=1");
+    }
+
+    @Test
+    void skipsWhatOneReplicaHasCompacted() throws IOException {
+        Path compacted = replica("a", "b");
+        Files.delete(compacted.resolve("t-0/0.log"));
+        Files.writeString(compacted.resolve("cleaner-offset-checkpoint"), "0\n1\nt 0 1\n");
+
+        assertThat(compareTwoOffsets(replica("a", "b"), compacted)).isEqualTo(1);
+    }
+
+    private static long compareTwoOffsets(Path... logDirs) {
+        return new StoredPartition(new TopicPartition("t", 0), List.of(logDirs), 0, 2).compare();
+    }
+
+    private Path replica(String... values) throws IOException {
+        Path logDir = Files.createTempDirectory(directory, "data");
+        for (int offset = 0; offset < values.length; offset++) {
+            MemoryRecords records = MemoryRecords.withRecords(
+                    (long) offset, Compression.NONE, new SimpleRecord(0L, Utils.utf8(values[offset])));
+            Files.write(
+                    Files.createDirectories(logDir.resolve("t-0")).resolve(offset + ".log"),
+                    Utils.toArray(records.buffer()));
+        }
+        return logDir;
+    }
+}

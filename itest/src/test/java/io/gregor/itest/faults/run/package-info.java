@@ -1,0 +1,2 @@
+/** One run from its options to its report. */
+package io.gregor.itest.faults.run;
