@@ -145,6 +145,9 @@ public final class TestCertificates {
                 "-storepass",
                 PASSWORD));
         command.addAll(List.of(options));
+        if (!command.contains("-startdate")) {
+            command.addAll(List.of("-startdate", "-10M")); // valid on a node whose clock is set back
+        }
         Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(keytool.getInputStream().readAllBytes());
         if (!keytool.waitFor(1, TimeUnit.MINUTES) || keytool.exitValue() != 0) {
