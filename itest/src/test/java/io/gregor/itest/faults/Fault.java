@@ -10,7 +10,18 @@ import java.util.function.BiFunction;
  * @param name as in {@code --faults}, such as {@code power-loss}
  * @param begin takes all its choices from the {@code Random}, which is seeded for this one step
  */
-public record Fault(String name, BiFunction<Testbed, Random, Effect> begin) {
+public record Fault(String name, BiFunction<Testbed, Random, Effect> begin, Needs needs) {
+    /** What Kafka's design needs to survive a fault. Full ISRs are awaited before this fault and before the next. */
+    public enum Needs {
+        NOTHING,
+        FULL_ISRS,
+        FULL_ISRS_AND_NO_CHANGE
+    }
+
+    public Fault(String name, BiFunction<Testbed, Random, Effect> begin) {
+        this(name, begin, Needs.NOTHING);
+    }
+
     /**
      * A fault in effect.
      *

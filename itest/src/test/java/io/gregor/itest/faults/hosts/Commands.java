@@ -5,15 +5,15 @@ import java.io.UncheckedIOException;
 import java.util.stream.Collectors;
 
 /** Immutable. Runs the programs of the operating system. */
-final class Commands {
+public final class Commands {
     private Commands() {}
 
     /** Runs lines of {@code sh}, and throws with their output if one fails. */
-    static void run(String format, Object... arguments) {
+    public static void run(String format, Object... arguments) {
         run(new ProcessBuilder("sh", "-ec", format.formatted(arguments)));
     }
 
-    static void run(ProcessBuilder command) {
+    public static void run(ProcessBuilder command) {
         Process process = start(command.redirectErrorStream(true));
         String output = process.inputReader().lines().collect(Collectors.joining("\n"));
         if (process.onExit().join().exitValue() != 0) {

@@ -25,18 +25,25 @@ public record Health(Testbed testbed) {
 
     /** Waits until each voter's broker responds. */
     void awaitResponses() {
-        await(START_LIMIT, this::brokerComplaints).stream().findFirst().ifPresent(complaint -> {
-            throw new IllegalStateException(complaint);
-        });
+        awaitResponses(testbed.voters());
+    }
+
+    public void awaitResponses(List<Node> nodes) {
+        await(START_LIMIT, nodes, () -> brokerComplaints(nodes)).stream()
+                .findFirst()
+                .ifPresent(complaint -> {
+                    throw new IllegalStateException(complaint);
+                });
     }
 
     /** Waits until brokers respond, voters follow their leader and all ISRs are full. Returns what is still wrong. */
     public List<String> awaitWhole(Duration limit) {
-        return await(limit, () -> Stream.of(brokerComplaints(), quorumComplaints(), partitionComplaints())
+        return await(limit, testbed.voters(), () -> Stream.of(
+                        brokerComplaints(testbed.voters()), quorumComplaints(), partitionComplaints())
                 .flatMap(complaints -> complaints));
     }
 
-    private List<String> await(Duration limit, Supplier<Stream<String>> check) {
+    private List<String> await(Duration limit, List<Node> nodes, Supplier<Stream<String>> check) {
         Instant deadline = Instant.now().plus(limit);
         while (true) {
             List<String> complaints;
@@ -47,15 +54,15 @@ public record Health(Testbed testbed) {
             }
             if (complaints.isEmpty()
                     || Instant.now().isAfter(deadline)
-                    || !testbed.voters().stream().allMatch(Node::isAlive)) {
+                    || !nodes.stream().allMatch(Node::isAlive)) {
                 return complaints;
             }
             Schedule.pass(Duration.ofMillis(500));
         }
     }
 
-    private Stream<String> brokerComplaints() {
-        List<Integer> ids = testbed.voters().stream().map(Node::id).toList();
+    private Stream<String> brokerComplaints(List<Node> nodes) {
+        List<Integer> ids = nodes.stream().map(Node::id).toList();
         return get(testbed.admin().describeLogDirs(ids).allDescriptions()).entrySet().stream()
                 .filter(broker -> broker.getValue().values().stream().anyMatch(logDir -> logDir.error() != null))
                 .map(broker -> "the log directory of node " + broker.getKey() + " is offline");

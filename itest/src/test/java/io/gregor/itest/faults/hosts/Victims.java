@@ -9,16 +9,16 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /** Immutable. Chooses nodes by the seed alone, so that Gregor and Kafka get the same ones. */
-final class Victims {
+public final class Victims {
     private Victims() {}
 
-    static List<Node> all(Testbed testbed, Random random) {
+    public static List<Node> all(Testbed testbed, Random random) {
         List<Node> voters = new ArrayList<>(testbed.voters());
         Collections.shuffle(voters, random);
         return voters;
     }
 
-    static Node one(Testbed testbed, Random random) {
+    public static Node one(Testbed testbed, Random random) {
         return all(testbed, random).get(0);
     }
 
@@ -27,7 +27,7 @@ final class Victims {
         return all(testbed, random).subList(0, (testbed.voters().size() - 1) / 2);
     }
 
-    static String names(List<Node> nodes) {
+    public static String names(List<Node> nodes) {
         return nodes.stream().map(Node::toString).collect(Collectors.joining(", "));
     }
 }

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 /** Immutable. Draws each event on the rows of the nodes that its detail names first, or else on the cluster's row. */
 record EventRows(Result result, TimeAxis axis) {
     private static final int CLUSTER = 0;
-    private static final Pattern NODES = Pattern.compile(
-            "\\ball nodes|\\b(?:node|broker)[ =](\\d{1,3})\\b|\\bnodes[ =]\\[?((?:\\d{1,3}\\b(?:, ?| and )?)+)");
+    private static final Pattern NODES =
+            Pattern.compile("\\ball nodes|\\b(?:node|broker)[ =](\\d{1,3}\\b(?:, node \\d{1,3}\\b)*)"
+                    + "|\\bnodes[ =]\\[?((?:\\d{1,3}\\b(?:, ?| and )?)+)");
 
     Stream<Row> rows() {
         Map<Integer, List<Html>> bars = new TreeMap<>();

@@ -83,6 +83,7 @@ class ReportTest {
     void putsAnEventOnTheRowsOfTheNodesThatItNamesFirst() {
         assertThat(EventRows.rowsOf("node 2, 3 s behind node 1", 3)).containsExactly(2);
         assertThat(EventRows.rowsOf("nodes [1, 3] from node 2", 3)).containsExactly(1, 3);
+        assertThat(EventRows.rowsOf("node 3, node 1 cannot reach node 2", 3)).containsExactly(3, 1);
         assertThat(EventRows.rowsOf("all nodes", 3)).containsExactly(1, 2, 3);
         assertThat(EventRows.rowsOf("broker 17", 3)).containsExactly(4);
         assertThat(EventRows.rowsOf("num.io.threads=2", 3)).containsExactly(0);

@@ -2,6 +2,7 @@ package io.gregor.itest.faults.run;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.faults.Fault.Effect;
+import io.gregor.itest.faults.Fault.Needs;
 import io.gregor.itest.faults.Result;
 import io.gregor.itest.faults.Schedule;
 import io.gregor.itest.faults.Schedule.Step;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -41,6 +43,8 @@ final class Run {
     private final Workload workload;
     private final Timeline timeline;
     private final Hosts hosts;
+    private final Semaphore changeTurn = new Semaphore(1, true);
+    private Needs lastNeeds = Needs.NOTHING;
     private Instant begin = Instant.now();
     private Optional<Duration> healing = Optional.empty();
     private long comparedBatches;
@@ -72,11 +76,10 @@ final class Run {
     }
 
     private void disturbAndHeal() {
-        CompletableFuture<Void> changes = Background.run(
-                () -> follow(Schedule.ofChanges(selection.changes(), hosts.seed()), step -> make(Lane.CHANGE, step)));
-        follow(
-                Schedule.ofFaults(selection.faults(), hosts.seed()),
-                step -> hosts.disturb(() -> make(Lane.FAULT, step)));
+        CompletableFuture<Void> changes = Background.run(() -> follow(
+                Schedule.ofChanges(selection.changes(), hosts.seed()),
+                step -> excludeChanges(() -> make(Lane.CHANGE, step))));
+        follow(Schedule.ofFaults(selection.faults(), hosts.seed()), step -> check("not-healed", () -> makeFault(step)));
         check("not-healed", this::awaitHealing);
         check("change-hangs", () -> changes.orTimeout(5, TimeUnit.MINUTES).join());
         if (!timeline.findings().isEmpty()) {
@@ -94,6 +97,39 @@ final class Run {
                 Schedule.pass(step.calm());
                 maker.accept(step);
             }
+        }
+    }
+
+    private void makeFault(Step step) {
+        Needs needs = step.fault().needs();
+        Runnable fault = () -> {
+            if (needs != Needs.NOTHING || lastNeeds != Needs.NOTHING) {
+                awaitWhole();
+            }
+            lastNeeds = needs;
+            hosts.disturb(() -> make(Lane.FAULT, step));
+        };
+        if (needs == Needs.FULL_ISRS_AND_NO_CHANGE) {
+            excludeChanges(fault);
+        } else {
+            fault.run();
+        }
+    }
+
+    /** Waits for the end of the present change, and lets no other begin during the action. */
+    private void excludeChanges(Runnable action) {
+        try {
+            if (!changeTurn.tryAcquire(10, TimeUnit.MINUTES)) {
+                throw new IllegalStateException("a fault or a change has not ended in 10 minutes");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(interrupted);
+        }
+        try {
+            action.run();
+        } finally {
+            changeTurn.release();
         }
     }
 
