@@ -76,7 +76,7 @@ public final class Changes implements Part {
     }
 
     private Fault change(String name, Function<Random, String> change) {
-        return new Fault(name, (same, random) -> Fault.Effect.done(steps.change(name, () -> change.apply(random))));
+        return new Fault(name, (same, random) -> Fault.Effect.done(steps.change(() -> change.apply(random))));
     }
 
     @Override
@@ -127,11 +127,11 @@ public final class Changes implements Part {
 
     @Override
     public void verify() {
-        steps.change("the last check", () -> {
+        // A failed change leaves the nodes in an unknown state.
+        if (testbed.timeline().findings().isEmpty()) {
             testbed.nodes().forEach(settings::awaitAccepted);
             steps.awaitOnAll(testbed.nodes(), "the present credentials", credentials::assertPresent);
-            return "";
-        });
+        }
     }
 
     private Path authorities() {

@@ -30,22 +30,16 @@ final class Steps {
     private final Supplier<Duration> calmFor;
     private final Time time;
     private final List<String> repeated = new ArrayList<>();
-    private String unfinished = "";
 
     Steps(Supplier<Duration> calmFor, Time time) {
         this.calmFor = calmFor;
         this.time = time;
     }
 
-    /** Makes a change, and returns its line. None follows a failed one, because the nodes' state is then unknown. */
-    String change(String name, Supplier<String> change) {
-        if (!unfinished.isEmpty()) {
-            return "not made, because " + unfinished + " is unfinished";
-        }
-        unfinished = name;
+    /** Makes a change, and returns its line for the time line. */
+    String change(Supplier<String> change) {
         repeated.clear();
         String detail = change.get();
-        unfinished = "";
         return repeated.isEmpty() ? detail : detail + "; repeated: " + String.join("; ", repeated);
     }
 

@@ -22,7 +22,7 @@ class StepsTest {
     void orderOutlastsAFaultAndTheLineSaysSo() {
         healedAtMs = 300_000;
 
-        String line = steps.change("threads", () -> {
+        String line = steps.change(() -> {
             steps.order("set", failingUntil(350_000));
             return "doubled";
         });
@@ -41,16 +41,6 @@ class StepsTest {
     void effectGetsAMinuteOnAHealthyCluster() {
         assertThatThrownBy(() -> steps.await("effect", failingUntil(62_000))).hasMessage("effect: refused");
         assertThat(time.milliseconds()).isGreaterThanOrEqualTo(60_000);
-    }
-
-    @Test
-    void noChangeFollowsAnUnfinishedOne() {
-        assertThatThrownBy(() -> steps.change("acls", () -> {
-                    throw new IllegalStateException("refused");
-                }))
-                .hasMessage("refused");
-
-        assertThat(steps.change("threads", () -> "doubled")).isEqualTo("not made, because acls is unfinished");
     }
 
     private Steps.Step failingUntil(long endMs) {
