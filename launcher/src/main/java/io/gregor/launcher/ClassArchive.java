@@ -2,6 +2,7 @@ package io.gregor.launcher;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -52,11 +53,19 @@ final class ClassArchive {
                             new Object[] {new String[] {"dynamic_dump", quoted}},
                             new String[] {String[].class.getName()});
             LOGGER.debug("class archive: {}", said);
-            Files.move(own, file, StandardCopyOption.ATOMIC_MOVE);
+            publish(own, file);
             Duration took = Duration.ofNanos(System.nanoTime() - beganNs);
             LOGGER.info("classes are archived for the next start: file={} tookMs={}", file, took.toMillis());
         } finally {
             Files.deleteIfExists(own);
         }
+    }
+
+    /** Syncs first, because the JVM crashes at every start on an archive that a power loss has cut short. */
+    static void publish(Path dumped, Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(dumped)) {
+            channel.force(true);
+        }
+        Files.move(dumped, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }
