@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.testing.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,15 @@ class ChangeJournalTest {
                 .extracting(JournalEntry::number)
                 .containsExactly(2L, 1L);
         assertThat(Files.readAllLines(home.resolve("changes.jsonl"))).hasSize(2);
+    }
+
+    @Test
+    void aCompactedJournalIsSyncedBeforeItReplacesTheOldOne() throws Throwable {
+        Files.writeString(home.resolve("changes.jsonl"), line(1, "applied").json() + "\n{");
+
+        List<Path> synced = SyncedFiles.during(home, () -> ChangeJournal.open(home));
+
+        assertThat(synced).contains(home.resolve("changes.jsonl.tmp"), home);
     }
 
     @Test

@@ -3,10 +3,10 @@ package io.gregor.plugins.internal.deploy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The jars that the deployer itself copied into {@code deploy/} after a trial. They already serve, so their file events
@@ -20,12 +20,13 @@ final class KeptJars {
         this.directory = directory;
     }
 
-    /** Writes the jar atomically, writable only by its owner. */
+    /** Writes the jar atomically and durably, writable only by its owner. */
     void put(Path content, Path file) throws IOException {
         Path part = Files.createTempFile(directory, "." + file.getFileName(), ".part");
         try {
             Files.write(part, Files.readAllBytes(content));
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Utils.flushFileIfExists(part);
+            Utils.atomicMoveWithFallback(part, file);
             changed.put(file, changed(file));
         } finally {
             Files.deleteIfExists(part);
