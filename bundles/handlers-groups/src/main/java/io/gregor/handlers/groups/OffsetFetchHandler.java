@@ -5,25 +5,32 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.metadata.MetadataCache;
+import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -33,18 +40,21 @@ import org.osgi.service.component.annotations.Reference;
  * (KIP-848).
  */
 @Component
-@ServesApi(api_key = 9, api_brief = true)
+@ServesApi(api_key = 9)
 public final class OffsetFetchHandler implements RequestHandler {
     private final GroupCoordinator coordinator;
+    private final Replicas replicas;
     private final ServedMetadata metadata;
     private final Authorization authorization;
 
     @Activate
     public OffsetFetchHandler(
             @Reference(target = "(role=broker)") GroupCoordinator coordinator,
+            @Reference(target = "(role=broker)") Replicas replicas,
             @Reference(target = "(role=broker)") ServedMetadata metadata,
             @Reference(target = "(role=broker)") Authorization authorization) {
         this.coordinator = coordinator;
+        this.replicas = replicas;
         this.metadata = metadata;
         this.authorization = authorization;
     }
@@ -70,11 +80,39 @@ public final class OffsetFetchHandler implements RequestHandler {
             return CompletableFuture.completedFuture(
                     OffsetFetchResponse.groupError(group, Errors.GROUP_AUTHORIZATION_FAILED, context.apiVersion()));
         }
+        Errors staleness = requireStable ? Errors.NONE : staleness(group.groupId());
+        if (staleness != Errors.NONE) {
+            return CompletableFuture.completedFuture(
+                    OffsetFetchResponse.groupError(group, staleness, context.apiVersion()));
+        }
         CompletableFuture<OffsetFetchResponseGroup> fetched = OffsetFetchRequest.requestAllOffsets(group)
                 ? fetchAll(context, group, requireStable)
                 : fetchNamed(context, group, requireStable);
         return fetched.exceptionally(
                 fault -> OffsetFetchResponse.groupError(group, Errors.forException(fault), context.apiVersion()));
+    }
+
+    /**
+     * Without {@code requireStable}, the coordinator reads at the high watermark. A new leader's may be below commits
+     * that the previous leader acknowledged, until it reaches the start of the epoch. ListOffsets has the same rule
+     * (KIP-207).
+     */
+    private Errors staleness(String groupId) {
+        try {
+            replicas.offsetForTimestamp(
+                    new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, coordinator.partitionFor(groupId)),
+                    ListOffsetsRequest.LATEST_TIMESTAMP,
+                    FetchIsolation.HIGH_WATERMARK,
+                    RecordBatch.NO_PARTITION_LEADER_EPOCH,
+                    true);
+            return Errors.NONE;
+        } catch (ApiException refused) {
+            return switch (Errors.forException(refused)) {
+                case OFFSET_NOT_AVAILABLE -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
+                case COORDINATOR_NOT_AVAILABLE -> Errors.COORDINATOR_NOT_AVAILABLE;
+                default -> Errors.NOT_COORDINATOR;
+            };
+        }
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetchAll(

@@ -2,11 +2,13 @@ package io.gregor.handlers.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.replication.Replicas;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -15,9 +17,11 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.junit.jupiter.api.Test;
 
 class OffsetFetchHandlerTest {
@@ -28,7 +32,9 @@ class OffsetFetchHandlerTest {
     private final HandlerFixture fixture =
             new HandlerFixture().topic("known", KNOWN).topic("secret", SECRET).deny("secret");
     private final OffsetFetchHandler handler =
-            new OffsetFetchHandler(coordinator(), fixture.metadata(), fixture.authorization());
+            new OffsetFetchHandler(coordinator(), replicas(), fixture.metadata(), fixture.authorization());
+    private Errors highWatermarkError = Errors.NONE;
+    private boolean requireStable;
 
     @Test
     void asksForAllowedTopicsOnly() {
@@ -74,8 +80,38 @@ class OffsetFetchHandlerTest {
         assertThat(response(group("broken")).errorCode()).isEqualTo(Errors.NOT_COORDINATOR.code());
     }
 
+    @Test
+    void returnsNoOldOffsetWhileANewLeadersHighWatermarkLags() {
+        highWatermarkError = Errors.OFFSET_NOT_AVAILABLE;
+
+        handle(8, group("named", topic("known")), group("all").setTopics(null));
+
+        assertThat(response(group("named")).errorCode()).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
+        assertThat(response(group("all")).errorCode()).isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
+    }
+
+    @Test
+    void returnsNoOldOffsetAfterTheLeadershipHasMoved() {
+        highWatermarkError = Errors.NOT_LEADER_OR_FOLLOWER;
+
+        handle(8, group("g", topic("known")));
+
+        assertThat(response(group("g")).errorCode()).isEqualTo(Errors.NOT_COORDINATOR.code());
+    }
+
+    @Test
+    void leavesTheWaitForStableOffsetsToTheCoordinator() {
+        highWatermarkError = Errors.OFFSET_NOT_AVAILABLE;
+        requireStable = true;
+
+        handle(8, group("g", topic("known")));
+
+        assertThat(errors(group("g"))).isEqualTo(Map.of("known", Errors.NONE));
+    }
+
     private void handle(int version, OffsetFetchRequestGroup... groups) {
-        OffsetFetchRequestData data = new OffsetFetchRequestData().setGroups(List.of(groups));
+        OffsetFetchRequestData data =
+                new OffsetFetchRequestData().setGroups(List.of(groups)).setRequireStable(requireStable);
         handler.handle(fixture.request(
                 OffsetFetchRequest.Builder.forTopicIdsOrNames(data, false).build((short) version)));
     }
@@ -109,8 +145,25 @@ class OffsetFetchHandlerTest {
         return errors;
     }
 
+    private Replicas replicas() {
+        return Fake.of(Replicas.class, (proxy, method, arguments) -> {
+            assertThat(arguments)
+                    .containsExactly(
+                            new TopicPartition("__consumer_offsets", 7),
+                            ListOffsetsRequest.LATEST_TIMESTAMP,
+                            FetchIsolation.HIGH_WATERMARK,
+                            -1,
+                            true);
+            highWatermarkError.maybeThrow();
+            return new Replicas.FoundOffset(10, -1, 1);
+        });
+    }
+
     private GroupCoordinator coordinator() {
         return Fake.of(GroupCoordinator.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("partitionFor")) {
+                return 7;
+            }
             OffsetFetchRequestGroup requested = (OffsetFetchRequestGroup) arguments[1];
             if (requested.groupId().equals("broken")) {
                 return CompletableFuture.failedFuture(Errors.NOT_COORDINATOR.exception());
