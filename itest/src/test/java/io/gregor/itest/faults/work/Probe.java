@@ -2,8 +2,10 @@ package io.gregor.itest.faults.work;
 
 import io.gregor.itest.faults.Node;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -14,7 +16,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
  */
 abstract class Probe extends Worker {
     private final Map<Integer, Wire> wires = new HashMap<>();
-    private String lastError = "";
+    private final Set<String> logged = new HashSet<>();
 
     Probe(String name, Work work) {
         super(name, work);
@@ -30,7 +32,7 @@ abstract class Probe extends Worker {
                 try {
                     probe();
                     succeeded();
-                    lastError = "";
+                    logged.clear();
                 } catch (KafkaException error) {
                     failed(error);
                 }
@@ -42,8 +44,7 @@ abstract class Probe extends Worker {
 
     @Override
     final void failed(RuntimeException error) {
-        if (!lastError.equals(error.toString())) {
-            lastError = error.toString();
+        if (logged.add(error.toString())) {
             work.log(name, error);
         }
     }
