@@ -23,7 +23,7 @@ record Chart(Result result, TimeAxis axis) {
                 <div class='scroll'><div id='plots' data-ms='%d' data-seconds='%s'>
                 %s<div class='whole'>%s</div><div class='zoomed'>%s</div>
                 %s%s<div id='cursor' hidden></div></div></div></div>
-                <p id='readout'>Point at a second or a bar for its details. A write counts in the second of its acknowledgment.</p>
+                <p id='readout'>Point at a second or a bar for its details. A write counts when it is acknowledged, so a gap means that none was.</p>
                 </section>""",
                 axis.zoom(),
                 axis.zoom() < 1.5

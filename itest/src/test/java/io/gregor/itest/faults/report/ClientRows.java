@@ -47,7 +47,11 @@ record ClientRows(List<Second> seconds, TimeAxis axis) {
     }
 
     private long max(ToLongFunction<Second> value) {
-        return seconds.stream().mapToLong(value).max().orElse(0);
+        return seconds.stream()
+                .filter(second -> second.atMs() + 1000 > axis.beginMs())
+                .mapToLong(value)
+                .max()
+                .orElse(0);
     }
 
     private static Html level(double share, Object label) {

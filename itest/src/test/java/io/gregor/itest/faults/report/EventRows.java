@@ -16,9 +16,8 @@ import java.util.stream.Stream;
 /** Immutable. Draws each event on the rows of the nodes that its detail names first, or else on the cluster's row. */
 record EventRows(Result result, TimeAxis axis) {
     private static final int CLUSTER = 0;
-    private static final Pattern NODES =
-            Pattern.compile("\\ball nodes|\\b(?:node|broker)[ =](\\d{1,3}\\b(?:, node \\d{1,3}\\b)*)"
-                    + "|\\bnodes[ =]\\[?((?:\\d{1,3}\\b(?:, ?| and )?)+)");
+    private static final Pattern NODES = Pattern.compile("\\b(?:node|broker)[ =](\\d{1,3}\\b(?:, node \\d{1,3}\\b)*)"
+            + "|\\bnodes[ =]\\[?((?:\\d{1,3}\\b(?:, ?| and )?)+)");
 
     Stream<Row> rows() {
         Map<Integer, List<Html>> bars = new TreeMap<>();
@@ -37,14 +36,14 @@ record EventRows(Result result, TimeAxis axis) {
     /** All added brokers share the row after the last voter's, because a long run has dozens. */
     static List<Integer> rowsOf(String detail, int voters) {
         Matcher named = NODES.matcher(detail);
-        if (!named.find()) {
+        if (detail.startsWith("all nodes") || !named.find()) {
             return List.of(CLUSTER);
         }
         String ids = named.group(1) != null ? named.group(1) : named.group(2);
-        IntStream nodes = ids == null
-                ? IntStream.rangeClosed(1, voters)
-                : Stream.of(ids.split("\\D+")).mapToInt(Integer::parseInt);
-        return nodes.map(id -> Math.min(id, voters + 1)).distinct().boxed().toList();
+        return Stream.of(ids.split("\\D+"))
+                .map(id -> Math.min(Integer.parseInt(id), voters + 1))
+                .distinct()
+                .toList();
     }
 
     /** Shades the times of the faults behind all rows. */

@@ -23,7 +23,8 @@ class ReportTest {
     private static final List<Second> SECONDS = List.of(
             new Second(1000, 2000, 2000, 1, 2, 5, 9000),
             new Second(21_000, 100, 100, 4, 2, 5, 6500),
-            new Second(22_000, 0, 0, 2, 0, 0, 0));
+            new Second(22_000, 0, 0, 2, 0, 0, 0),
+            new Second(31_000, 1, 0, 0, 7500, 7500, 7500));
 
     @TempDir
     Path directory;
@@ -31,7 +32,7 @@ class ReportTest {
     @Test
     void beginsWithVerdictSeedAndCommand() throws IOException {
         assertThat(page(run(List.of())))
-                .containsSubsequence("seed 42", "<b>Passed</b>", "2,100", "run --seed 42", "Time line")
+                .containsSubsequence("seed 42", "<b>Passed</b>", "2,101", "run --seed 42", "Time line")
                 .doesNotContain("Findings", "src=", "url(", "http");
     }
 
@@ -49,8 +50,8 @@ class ReportTest {
     }
 
     @Test
-    void chargesAFaultOnlyWithTheSecondsAroundIt() throws IOException {
-        assertThat(page(run(List.of()))).contains("<td>kill<td>1<td>6.5 s<td>6<");
+    void chargesAFaultWithTheWritesInFlightAroundIt() throws IOException {
+        assertThat(page(run(List.of()))).contains("<td>kill<td>1<td>7.5 s<td>6<");
     }
 
     @Test
@@ -76,7 +77,9 @@ class ReportTest {
         String page = page(
                 new Result("Kafka", 3, 1, "run", 5, 5, Optional.empty(), List.of(), findings, List.of(), Map.of()));
 
-        assertThat(page).contains("not healed", "no write").doesNotContain("NaN");
+        assertThat(page)
+                .contains("not healed", "no write", "lost<dd><small>unfinished")
+                .doesNotContain("NaN", "class='good'");
     }
 
     @Test
@@ -84,7 +87,7 @@ class ReportTest {
         assertThat(EventRows.rowsOf("node 2, 3 s behind node 1", 3)).containsExactly(2);
         assertThat(EventRows.rowsOf("nodes [1, 3] from node 2", 3)).containsExactly(1, 3);
         assertThat(EventRows.rowsOf("node 3, node 1 cannot reach node 2", 3)).containsExactly(3, 1);
-        assertThat(EventRows.rowsOf("all nodes", 3)).containsExactly(1, 2, 3);
+        assertThat(EventRows.rowsOf("all nodes: steered by node 2", 3)).containsExactly(0);
         assertThat(EventRows.rowsOf("broker 17", 3)).containsExactly(4);
         assertThat(EventRows.rowsOf("num.io.threads=2", 3)).containsExactly(0);
     }

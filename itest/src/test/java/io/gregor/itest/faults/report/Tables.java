@@ -5,11 +5,14 @@ import io.gregor.itest.faults.Timeline.Event;
 import io.gregor.itest.faults.Timeline.Finding;
 import io.gregor.itest.faults.Timeline.Lane;
 import io.gregor.itest.faults.Workload.Second;
+import io.gregor.itest.faults.check.Check;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Immutable. The parts of the page that are lists: findings, counts and events. */
 record Tables(Result result, TimeAxis axis) {
@@ -40,13 +43,22 @@ record Tables(Result result, TimeAxis axis) {
     }
 
     Html counts() {
-        List<String> failed = result.findings().stream().map(Finding::check).toList();
+        List<String> checks = Stream.of(Check.values()).map(Check::label).toList();
         return Html.of(
-                "<section class='card'><h2>What the checker counted</h2><dl class='counts'>%s</dl></section>",
+                """
+                <div class='pair'><section class='card'><h2>Checks</h2><dl class='counts'>%s</dl></section>
+                <section class='card'><h2>Work</h2><dl class='counts'>%s</dl></section></div>""",
+                Html.join(checks.stream().map(this::check)),
                 Html.join(result.counts().entrySet().stream()
-                        .map(count -> Html.of(
-                                "<div class='%s'><dt>%s<dd>%,d</div>",
-                                failed.contains(count.getKey()) ? "bad" : "", count.getKey(), count.getValue()))));
+                        .filter(count -> !checks.contains(count.getKey()))
+                        .map(count -> Html.of("<div><dt>%s<dd>%,d</div>", count.getKey(), count.getValue()))));
+    }
+
+    private Html check(String name) {
+        Long count = result.counts().get(name);
+        return count == null
+                ? Html.of("<div><dt>%s<dd><small>unfinished</small></div>", name)
+                : Html.of("<div class='%s'><dt>%s<dd>%,d</div>", count == 0 ? "good" : "bad", name, count);
     }
 
     Html kinds(Lane lane, String heading) {
@@ -60,7 +72,7 @@ record Tables(Result result, TimeAxis axis) {
                 """
                 <section class='card'><h2><i class='%s'></i>%s</h2>
                 <table class='numbers'><tr><th>kind<th>times<th>slowest write<th>client errors%s</table>
-                <small>Writes and errors count until %s after the end, whatever their cause.</small></section>""",
+                <small>Writes in flight and errors count until %s after the end, whatever their cause.</small></section>""",
                 EventRows.style(lane),
                 heading,
                 Html.join(byName.values().stream().map(this::kind)),
@@ -68,17 +80,20 @@ record Tables(Result result, TimeAxis axis) {
     }
 
     private Html kind(List<Event> events) {
-        List<Second> felt = result.seconds().stream()
-                .filter(second -> events.stream()
-                        .anyMatch(event ->
-                                second.atMs() + 1000 > event.beginMs() && second.atMs() < event.endMs() + AFTERMATH_MS))
-                .toList();
         return Html.of(
                 "<tr><td>%s<td>%,d<td>%s<td>%,d",
                 events.get(0).name(),
                 events.size(),
-                slowestWrite(felt),
-                felt.stream().mapToLong(Second::errors).sum());
+                slowestWrite(around(events, second -> second.atMs() - second.maxMs())),
+                around(events, Second::atMs).stream().mapToLong(Second::errors).sum());
+    }
+
+    private List<Second> around(List<Event> events, ToLongFunction<Second> sinceMs) {
+        return result.seconds().stream()
+                .filter(second -> events.stream()
+                        .anyMatch(event -> second.atMs() + 1000 > event.beginMs()
+                                && sinceMs.applyAsLong(second) < event.endMs() + AFTERMATH_MS))
+                .toList();
     }
 
     static String slowestWrite(List<Second> seconds) {
