@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * previous owner redirects responses, so none is lost.
  *
  * <p>The selector does not report bytes that were already read or decrypted, so the new owner resumes the connection at
- * once. If the target's thread has ended, the connection returns to its previous processor.
+ * once. If the target's thread has ended, the connection stays with its previous processor.
  */
 final class ConnectionMigration {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.Relocation");
@@ -36,6 +37,9 @@ final class ConnectionMigration {
     private final List<Order> leaving = new ArrayList<>();
     private volatile @Nullable ProcessorRoundRobin successors;
     private int retired;
+
+    @GuardedBy("this")
+    private boolean refusesArrivals;
 
     ConnectionMigration(Processor processor, ConnectionSet connections, Selector selector, DrainState drainState) {
         this.processor = processor;
@@ -69,14 +73,20 @@ final class ConnectionMigration {
         return retired;
     }
 
-    /** Queues an arriving connection. Called on the thread of its previous processor. */
-    void arrive(ClientConnection connection) {
+    /** Takes a connection over, unless arrivals are refused. Called on the thread of its previous processor. */
+    synchronized boolean arrive(ClientConnection connection) {
+        if (refusesArrivals) {
+            return false;
+        }
+        connection.owner(processor);
         arrivals.add(connection);
+        return true;
     }
 
-    /** Undoes {@link #arrive}, on the same thread; false if the connection is already attached or closed. */
-    boolean cancelArrival(ClientConnection connection) {
-        return arrivals.remove(connection);
+    /** Refuses further arrivals, so that the thread may end. Returns false, without effect, if one is waiting. */
+    synchronized boolean tryRefuseArrivals() {
+        refusesArrivals = arrivals.isEmpty();
+        return refusesArrivals;
     }
 
     /** Whether connections wait for {@link #attach}. */
@@ -117,9 +127,7 @@ final class ConnectionMigration {
     void handOver() {
         for (Order order : leaving) {
             ClientConnection connection = order.connection();
-            connection.owner(order.target());
             if (!order.target().arrive(connection)) {
-                connection.owner(processor);
                 arrivals.add(connection);
                 processor.poke();
             } else if (isRetiring()) {
@@ -147,6 +155,9 @@ final class ConnectionMigration {
 
     /** Closes the connections that arrived but were not attached before the processor ended. */
     void closeArrivals() {
+        synchronized (this) {
+            refusesArrivals = true;
+        }
         for (ClientConnection next = arrivals.poll(); next != null; next = arrivals.poll()) {
             connections.close(next);
         }

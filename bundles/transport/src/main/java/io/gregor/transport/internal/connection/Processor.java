@@ -188,9 +188,11 @@ public final class Processor implements Runnable {
 
     /** Takes a connection from its previous processor. Returns false, without taking it, if the thread has ended. */
     boolean arrive(ClientConnection connection) {
-        migration.arrive(connection);
+        if (!migration.arrive(connection)) {
+            return false;
+        }
         poke();
-        return !ended || !migration.cancelArrival(connection);
+        return true;
     }
 
     /** Wakes the thread to check its orders, its settings, and the connections that wait for memory or dispatch. */
@@ -216,12 +218,10 @@ public final class Processor implements Runnable {
         owner.claim();
         try {
             do {
-                ended = false;
                 while (!shutdown.isDone()) {
                     turn();
                 }
-                ended = true; // either arrive() sees this flag, or the loop condition sees the arrival
-            } while (!shutdown.isForced() && migration.hasArrivals());
+            } while (!shutdown.isForced() && !migration.tryRefuseArrivals());
         } catch (Throwable fault) {
             transport.faults().handleFault("a network thread failed: thread=" + thread.getName(), fault);
         } finally {

@@ -47,7 +47,7 @@ final class ResponseQueue {
 
     /**
      * Redirects queued and later entries to each connection's current owner, or drops the responses if the connection
-     * was closed here. A connection that returns to its previous processor is served when it arrives there.
+     * was closed here.
      */
     void close() {
         closed = true;
