@@ -161,9 +161,9 @@ public final class FilterRegistry {
         synchronized (this) {
             leaving = takeOut(bound, reference);
             leaving.addAll(takeOut(previous, reference));
+            leaving.forEach(BoundFilter::leave); // first, so that no call begins after the watchdog has ended
             changed();
         }
-        leaving.forEach(BoundFilter::leave);
         onChange.run();
         leaving.forEach(filter -> {
             watchdog.awaitOutside(filter, DRAIN_LIMIT);
