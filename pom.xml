@@ -53,6 +53,7 @@
     <module>build/archetype</module>
     <module>build/benchmarks</module>
     <module>build/architecture</module>
+    <module>build/model-checks</module>
     <module>itest</module>
   </modules>
 
@@ -102,6 +103,8 @@
     <awaitility.version>4.3.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
     <archunit.version>1.4.1</archunit.version>
+    <lincheck.version>3.7</lincheck.version>
+    <kotlin.version>2.2.0</kotlin.version>
     <!-- Most test JVMs live for seconds: optimising, collecting in parallel and verifying classes are most of their CPU. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings</argLine>
     <surefire.version>3.5.3</surefire.version>
@@ -377,7 +380,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
               <outputReactorProjects>false</outputReactorProjects>
               <skipAttach>true</skipAttach>
               <includeProvidedScope>false</includeProvidedScope>
-              <excludeArtifactId>testing,test-support,plugin-archetype,benchmarks,architecture,error-prone,itest</excludeArtifactId>
+              <excludeArtifactId>testing,test-support,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

@@ -101,11 +101,16 @@ public final class FilterWatchdog {
             } else {
                 asleep = true;
                 if (slots.stream().noneMatch(CurrentFilterCall::hasMoved) && shortestLimitNs != NO_LIMIT) {
-                    LockSupport.park(this);
+                    sleep();
                 }
                 asleep = false;
             }
         }
+    }
+
+    /** A method of its own, so that the model check can rule out spurious wake-ups here. */
+    private void sleep() {
+        LockSupport.park(this);
     }
 
     private synchronized boolean ends() {

@@ -1,0 +1,67 @@
+package io.gregor.replication.internal.partition;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.storage.internals.log.LogAppendInfo;
+import org.apache.kafka.storage.internals.log.LogConfig;
+import org.apache.kafka.storage.internals.log.LogOffsetsListener;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+
+/** A log without files, which only counts its appends. Shared: the threads of a race. */
+final class CountingLog extends UnifiedLog {
+    /** A leader that is alone in its ISR leaves the high watermark where it is. */
+    private static final LogConfig CONFIG = new LogConfig(Map.of("min.insync.replicas", "2"));
+
+    private volatile long endOffset;
+
+    private CountingLog() throws IOException {
+        super(0, null, null, 0, null, null, null, false, null);
+    }
+
+    /** Skips the constructor of Kafka's class, which needs a directory. */
+    static CountingLog create() {
+        try {
+            Field unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+            unsafe.setAccessible(true);
+            return (CountingLog) unsafe.getType()
+                    .getMethod("allocateInstance", Class.class)
+                    .invoke(unsafe.get(null), CountingLog.class);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JVM cannot skip a constructor", e);
+        }
+    }
+
+    @Override
+    public LogAppendInfo appendAsFollower(MemoryRecords records, int leaderEpoch) {
+        endOffset++;
+        return null;
+    }
+
+    @Override
+    public long logEndOffset() {
+        return endOffset;
+    }
+
+    @Override
+    public LogConfig config() {
+        return CONFIG;
+    }
+
+    @Override
+    public long logStartOffset() {
+        return 0;
+    }
+
+    @Override
+    public long highWatermark() {
+        return 0;
+    }
+
+    @Override
+    public void assignEpochStartOffset(int leaderEpoch, long startOffset) {}
+
+    @Override
+    public void setLogOffsetsListener(LogOffsetsListener listener) {}
+}
