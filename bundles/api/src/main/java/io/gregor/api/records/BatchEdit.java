@@ -8,6 +8,7 @@ import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -61,8 +62,8 @@ final class BatchEdit {
 
     private void edit(CloseableIterator<Record> records) {
         long bytes = 0;
-        for (int index = 0; hasNext(records); index++) {
-            Record record = records.next();
+        for (int index = 0; records.hasNext(); index++) {
+            Record record = next(records);
             bytes += record.sizeInBytes();
             if (batch.isCompressed() && bytes > limitBytes) {
                 throw new RecordTooLargeException("batch too large to be edited: decompressedBytes=" + bytes
@@ -81,8 +82,8 @@ final class BatchEdit {
 
     private void copyFirst(int count, MemoryRecordsBuilder to) {
         try (CloseableIterator<Record> records = records()) {
-            for (int index = 0; index < count && hasNext(records); index++) {
-                Record record = records.next();
+            for (int index = 0; index < count && records.hasNext(); index++) {
+                Record record = next(records);
                 append(to, record, null);
             }
         }
@@ -104,6 +105,11 @@ final class BatchEdit {
 
     private CloseableIterator<Record> records() {
         try {
+            if (batch.compressionType() == CompressionType.SNAPPY) {
+                ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
+                batch.writeTo(bytes);
+                SnappyLengths.check(bytes);
+            }
             return batch.streamingIterator(buffers, limitBytes);
         } catch (ApiException known) {
             throw known;
@@ -112,10 +118,9 @@ final class BatchEdit {
         }
     }
 
-    /** The iterator reads the next record in {@code hasNext}, so corruption shows here. */
-    private boolean hasNext(CloseableIterator<Record> records) {
+    private Record next(CloseableIterator<Record> records) {
         try {
-            return records.hasNext();
+            return records.next();
         } catch (ApiException known) {
             throw known;
         } catch (RuntimeException unreadable) {
@@ -151,6 +156,13 @@ final class BatchEdit {
 
     private ByteBuffer finished(MemoryRecordsBuilder whole) {
         whole.overrideLastOffset(batch.lastOffset());
-        return whole.build().buffer();
+        try {
+            return whole.build().buffer();
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidRecordException(
+                    "invalid batch: producerId=" + batch.producerId() + " producerEpoch=" + batch.producerEpoch()
+                            + " baseSequence=" + batch.baseSequence(),
+                    invalid);
+        }
     }
 }

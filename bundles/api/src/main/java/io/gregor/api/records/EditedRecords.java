@@ -2,7 +2,9 @@ package io.gregor.api.records;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -70,13 +72,23 @@ public final class EditedRecords {
         List<Part> parts = new ArrayList<>();
         boolean isChanged = false;
         try (BufferSupplier buffers = BufferSupplier.create()) {
-            for (RecordBatch batch : all.batches()) {
+            for (Iterator<? extends RecordBatch> batches = all.batchIterator(); hasNext(batches); ) {
+                RecordBatch batch = batches.next();
                 ByteBuffer rewritten = new BatchEdit(batch, edit, limitBytes, buffers).rewritten();
                 parts.add(new Part(batch, rewritten));
                 isChanged |= rewritten != null;
             }
         }
         return isChanged ? joined(parts) : records;
+    }
+
+    /** Kafka's iterator overflows on a length near {@link Integer#MAX_VALUE}. */
+    private static boolean hasNext(Iterator<? extends RecordBatch> batches) {
+        try {
+            return batches.hasNext();
+        } catch (IllegalArgumentException overflow) {
+            throw new CorruptRecordException("batch cannot be read: its length is out of range", overflow);
+        }
     }
 
     private static MemoryRecords joined(List<Part> parts) {

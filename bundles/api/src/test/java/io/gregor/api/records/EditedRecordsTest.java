@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.CorruptRecordException;
@@ -70,6 +71,47 @@ class EditedRecordsTest {
         assertThat(recordsOf(edited).get(1).headers()).isEqualTo(HEADERS);
         assertThat(recordsOf(edited).get(0).headers())
                 .isEqualTo(recordsOf(records).get(0).headers());
+    }
+
+    @Test
+    void snappyLengthsThatTheBatchCannotHoldAreCorrupt() {
+        for (int at : new int[] {61, 77, 81}) {
+            ByteBuffer bytes =
+                    copy(batch(CompressionType.SNAPPY, 0, "one").buffer()).putInt(at, 0xffffff7f);
+
+            assertThatThrownBy(() -> edited(sealed(bytes)))
+                    .isInstanceOf(CorruptRecordException.class)
+                    .hasMessageContaining("snappy block");
+        }
+    }
+
+    @Test
+    void aProducerIdWithoutASequenceIsInvalid() {
+        ByteBuffer bytes = copy(batch(CompressionType.NONE, 0, "secret").buffer())
+                .putLong(43, 7)
+                .putInt(53, -1);
+
+        assertThatThrownBy(() -> edited(sealed(bytes)))
+                .isInstanceOf(InvalidRecordException.class)
+                .hasMessageContaining("baseSequence=-1");
+    }
+
+    @Test
+    void aCompressedStreamThatIsCutShortIsCorrupt() {
+        ByteBuffer cut =
+                copy(batch(CompressionType.GZIP, 0, "one", "two").buffer()).limit(72);
+
+        assertThatThrownBy(() -> EditedRecords.edit(sealed(cut), NOTHING))
+                .isInstanceOf(CorruptRecordException.class)
+                .hasMessageContaining("cannot be read");
+    }
+
+    @Test
+    void aLengthThatOverflowsIsCorrupt() {
+        ByteBuffer bytes = copy(batch(CompressionType.NONE, 0, "one").buffer()).putInt(8, Integer.MAX_VALUE);
+
+        assertThatThrownBy(() -> EditedRecords.edit(MemoryRecords.readableRecords(bytes), NOTHING))
+                .isInstanceOf(CorruptRecordException.class);
     }
 
     @Test
@@ -271,6 +313,12 @@ class EditedRecordsTest {
                     throw fault;
                 }))
                 .isSameAs(fault);
+    }
+
+    private static MemoryRecords sealed(ByteBuffer batch) {
+        CRC32C crc = new CRC32C();
+        crc.update(batch.duplicate().position(21));
+        return MemoryRecords.readableRecords(batch.putInt(8, batch.limit() - 12).putInt(17, (int) crc.getValue()));
     }
 
     private static Records edited(BaseRecords records) {

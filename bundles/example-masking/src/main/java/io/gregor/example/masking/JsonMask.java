@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -71,7 +72,7 @@ final class JsonMask {
             return mask.result();
         } catch (StreamConstraintsException overLimit) {
             throw new InvalidRecordException("cannot be masked: " + overLimit.getOriginalMessage());
-        } catch (JsonProcessingException noJson) {
+        } catch (JsonProcessingException | CharConversionException noJson) {
             return value;
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

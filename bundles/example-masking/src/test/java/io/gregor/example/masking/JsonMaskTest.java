@@ -65,6 +65,13 @@ class JsonMaskTest {
     }
 
     @Test
+    void keepsBinaryValuesThatBeginLikeUtf32() {
+        byte[] value = {'{', 0, 0, 0, 0};
+
+        assertThat(JsonMask.mask(value, FIELDS)).isSameAs(value);
+    }
+
+    @Test
     void masksLongValues() {
         String value = "{\"a\":\"" + "é".repeat(50_000) + "\",\"email\":\"" + "x".repeat(50_000) + "\"}";
 

@@ -215,6 +215,7 @@ public final class ProduceHandler implements RequestHandler {
             }
             try {
                 ProduceRequest.validateRecords(request.apiVersion(), records);
+                BatchHeaders.checkSnappy(records);
             } catch (CorruptRecordException e) {
                 builder.refuse(
                         topicResponse, partition.index(), Errors.CORRUPT_MESSAGE, String.valueOf(e.getMessage()));

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
@@ -117,6 +119,17 @@ class ProduceHandlerTest {
             partitions.addAll(topic.partitionResponses());
         }
         return partitions;
+    }
+
+    @Test
+    void refusesASnappyChunkThatIsLongerThanItsBatch() {
+        MemoryRecords records = MemoryRecords.withRecords(Compression.snappy().build(), new SimpleRecord(new byte[9]));
+        records.buffer().putInt(77, 500_000_000);
+
+        handle(request(9, 1, partition(0, records)));
+
+        assertThat(partitionResponses().get(0).errorCode()).isEqualTo(Errors.CORRUPT_MESSAGE.code());
+        assertThat(appended).isEmpty();
     }
 
     @Test

@@ -32,6 +32,9 @@ final class Reply {
 
     /** Returns the result, or throws the failure that this node has reported. */
     static byte[] result(int nodeId, ByteBuffer body) {
+        if (!body.hasRemaining()) {
+            throw new PeerException(Kind.FAILED, nodeId, "its response is empty");
+        }
         byte status = body.get();
         byte[] rest = Utils.toArray(body);
         if (status == DONE) {

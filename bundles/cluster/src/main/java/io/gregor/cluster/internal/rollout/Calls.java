@@ -97,7 +97,11 @@ record Calls(Peers peers) {
 
     static <T> T read(byte[] bytes, Class<T> type) {
         try {
-            return Json.MAPPER.readValue(bytes, type);
+            T message = Json.MAPPER.readValue(bytes, type);
+            if (message == null) {
+                throw new IOException("the message of a rollout is null");
+            }
+            return message;
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }

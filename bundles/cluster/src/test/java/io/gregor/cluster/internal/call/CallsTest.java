@@ -49,6 +49,13 @@ class CallsTest {
     private boolean isPrivileged = true;
 
     @Test
+    void anEmptyReplyIsAFailureOfItsNode() {
+        assertThatThrownBy(() -> Reply.result(2, ByteBuffer.allocate(0)))
+                .isInstanceOf(PeerException.class)
+                .hasMessageContaining("empty");
+    }
+
+    @Test
     void runsAnOperationWithProofOfTheSecret() {
         assertThat(send(caller, "install", true).join()).isEqualTo(JAR);
         assertThat(runs).containsExactly("install by 1");

@@ -2,6 +2,7 @@ package io.gregor.handlers.data.internal;
 
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -13,8 +14,18 @@ public final class BatchHeaders {
     private static final int ATTRIBUTES_OFFSET = 21;
     private static final int ATTRIBUTES_END = 23;
     private static final int TRANSACTIONAL_BIT = 0x10;
+    private static final int CODEC_BITS = 0x07;
 
     private BatchHeaders() {}
+
+    /** Applies {@link SnappyLengths} to the only batch of records that {@code validateRecords} has accepted. */
+    public static void checkSnappy(MemoryRecords records) {
+        ByteBuffer bytes = records.buffer();
+        int start = bytes.position();
+        if ((bytes.getShort(start + ATTRIBUTES_OFFSET) & CODEC_BITS) == CompressionType.SNAPPY.id) {
+            SnappyLengths.check(bytes.slice(start, LENGTH_END + bytes.getInt(start + LENGTH_OFFSET)));
+        }
+    }
 
     /** Whether any batch is transactional. The search stops at malformed bytes; validation refuses them later. */
     public static boolean anyTransactional(BaseRecords records) {

@@ -94,7 +94,7 @@ record JournalLine(JournalEntry entry, long undoes) {
                     line.path("result").asText(),
                     line.path(OF_SETTINGS).asBoolean(true));
             return new JournalLine(entry, line.path("takesBack").asLong(-1));
-        } catch (DateTimeException noTime) {
+        } catch (DateTimeException | ArithmeticException noTime) {
             throw new IllegalArgumentException("no time: " + json, noTime);
         }
     }

@@ -273,7 +273,7 @@ public final class Settings {
         return oneLine(assignment(key, effective) + " " + claim + " (" + place(key) + others + ")");
     }
 
-    private static String oneLine(String text) {
+    static String oneLine(String text) {
         return text.replaceAll("\\p{Cntrl}+", " ");
     }
 

@@ -62,7 +62,7 @@ final class TypingMistakes {
     private static Optional<String> describe(Settings settings, Assignment typed) {
         String key = typed.key();
         return KeyMistakes.in(key)
-                .map(claim -> key + " " + claim + " (" + settings.place(key) + ")")
+                .map(claim -> Settings.oneLine(key + " " + claim + " (" + settings.place(key) + ")"))
                 .or(() -> KnownKeys.isKnown(key)
                         ? ValueMistakes.in(typed).map(claim -> settings.describe(key, claim))
                         : Optional.empty());

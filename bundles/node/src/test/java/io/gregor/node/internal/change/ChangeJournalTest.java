@@ -26,6 +26,13 @@ class ChangeJournalTest {
     private final FakePart part = new FakePart("num.io.threads", "num.network.threads", "ssl.key.password");
 
     @Test
+    void aLineWithATimeOutOfRangeIsLeftOut() throws IOException {
+        Files.writeString(home.resolve("changes.jsonl"), "{\"number\":2,\"time\":\"+999999999-01-01T00:00:00Z\"}\n");
+
+        assertThat(ChangeJournal.open(home).entries()).isEmpty();
+    }
+
+    @Test
     void numbersContinueAfterARestartAndALaterLineReplacesAnEarlierOne() {
         ChangeJournal first = ChangeJournal.open(home);
         first.put(line(1, "applied"));

@@ -35,7 +35,9 @@ public record BundleManifest(String symbolicName, Version version, Set<String> e
 
     static BundleManifest of(Attributes attributes) throws RefusedJarException {
         String name = attributes.getValue(Constants.BUNDLE_SYMBOLICNAME);
-        if (name == null || attributes.getValue(Constants.BUNDLE_MANIFESTVERSION) == null) {
+        if (name == null
+                || withoutDirectives(name).isEmpty()
+                || attributes.getValue(Constants.BUNDLE_MANIFESTVERSION) == null) {
             throw new RefusedJarException(
                     "it is not an OSGi bundle: its manifest has no Bundle-SymbolicName", HOW_TO_MAKE_ONE);
         }

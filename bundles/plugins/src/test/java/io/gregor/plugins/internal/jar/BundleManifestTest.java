@@ -10,6 +10,13 @@ class BundleManifestTest {
     private final Attributes attributes = new Attributes();
 
     @Test
+    void emptyNameIsRefused() {
+        bundle(" ;singleton:=true", "1");
+
+        assertThatThrownBy(() -> BundleManifest.of(attributes)).hasMessageContaining("no Bundle-SymbolicName");
+    }
+
+    @Test
     void nameIsReadWithoutDirectives() throws RefusedJarException {
         bundle("io.example.a; singleton:=true", "1.2.3.x");
 

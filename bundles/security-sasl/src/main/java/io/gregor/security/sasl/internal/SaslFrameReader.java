@@ -20,7 +20,7 @@ final class SaslFrameReader {
     private int frameBytes;
 
     SaslFrameReader(int maxBytes) {
-        this.maxBytes = maxBytes;
+        this.maxBytes = Math.min(maxBytes, Integer.MAX_VALUE - LENGTH_BYTES);
     }
 
     /**

@@ -23,6 +23,14 @@ class SaslFrameReaderTest {
     }
 
     @Test
+    void refusesALengthThatOverflowsWithItsPrefix() {
+        client.arrive(ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE).array());
+
+        assertThatThrownBy(() -> new SaslFrameReader(Integer.MAX_VALUE).read(client.layer()))
+                .isInstanceOf(SaslAuthenticationException.class);
+    }
+
+    @Test
     void readsAFrameWithItsLength() throws IOException {
         client.arriveFrame((byte) 1, (byte) 2);
         ByteBuffer frame = Objects.requireNonNull(frames.read(client.layer()));
