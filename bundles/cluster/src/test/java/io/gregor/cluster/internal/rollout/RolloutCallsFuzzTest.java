@@ -1,0 +1,45 @@
+package io.gregor.cluster.internal.rollout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.testing.Fuzzer;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RolloutCallsFuzzTest {
+    static Stream<Object> messages() {
+        RolloutTerms terms = new RolloutTerms("jane", 30, 1, 2, Set.of(3), true, false, false);
+        return Stream.of(
+                new Call(
+                        Call.Step.PREPARE,
+                        "r",
+                        "",
+                        new Call.Offer(new Change("settings", "title", Map.of("a", "1")), terms, 1, List.of(1, 2))),
+                new Reply(Status.NONE, true, "text", 4, new Traffic(Map.of("Produce", ApiTraffic.NONE))));
+    }
+
+    @Test
+    void nullIsNoMessage() {
+        assertThatThrownBy(() -> Calls.read("null".getBytes(UTF_8), Reply.class))
+                .isInstanceOf(UncheckedIOException.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("messages")
+    void aMessageIsRefusedOrSurvivesARoundTrip(Object sample) {
+        Fuzzer.of(List.of(Calls.write(sample)))
+                .refusing(UncheckedIOException.class)
+                .<Object>check(input -> Calls.read(input, sample.getClass()), (input, message) -> assertThat(message)
+                        .isEqualTo(Calls.read(Calls.write(message), sample.getClass())));
+    }
+}

@@ -1,0 +1,61 @@
+package io.gregor.shell.internal.socket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.shell.internal.CommandLine;
+import io.gregor.testing.Fuzzer;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CommandConnectionFuzzTest {
+    /** One thread serves both ends, so the socket must hold a whole request or reply. */
+    private static final int ROOM_BYTES = 128 * 1024;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void anyRequestReachesTheRunnerAndNoOutputForgesTheStatus() throws IOException {
+        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            server.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+
+            Fuzzer.ofText("config:set a=é", "\0config:set\0a=1 2\0")
+                    .check(input -> exchange(server, input), (input, reply) -> {
+                        String request = new String(input, UTF_8);
+                        assertThat(reply)
+                                .isEqualTo(
+                                        request.startsWith("\0")
+                                                ? "\0" + request.substring(1).replace('\0', '|') + "\n\0" + "2\n"
+                                                : request.replace('\0', ' ') + "\n\0" + "2");
+                    });
+        }
+    }
+
+    private static String exchange(ServerSocketChannel server, byte[] request) throws IOException {
+        try (SocketChannel client = SocketChannel.open(server.getLocalAddress())) {
+            client.setOption(StandardSocketOptions.SO_SNDBUF, ROOM_BYTES);
+            client.write(ByteBuffer.wrap(request));
+            client.shutdownOutput();
+            CommandLine echo = (words, caller, out, errors) -> {
+                new PrintStream(out, true, UTF_8).print(String.join("|", words) + "\n");
+                return 2;
+            };
+            SocketChannel accepted = server.accept();
+            accepted.setOption(StandardSocketOptions.SO_SNDBUF, ROOM_BYTES);
+            new CommandConnection(accepted, echo, Duration.ofMinutes(1)).run();
+            return new String(Channels.newInputStream(client).readAllBytes(), UTF_8);
+        }
+    }
+}
