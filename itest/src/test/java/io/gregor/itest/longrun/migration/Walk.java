@@ -2,12 +2,14 @@ package io.gregor.itest.longrun.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.longrun.ClientReport;
 import io.gregor.itest.longrun.DefaultClients;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Immutable. Takes the steps of the page under load, and checks the cluster and its applications after each node. */
@@ -63,12 +65,29 @@ record Walk(Site site, Security security, Inspection inspection, DefaultClients 
                 .isEmpty();
     }
 
+    private static void assertKafkaIsRecognised(Machine gregor, Map<Integer, Machine.Program> programs) {
+        String nodes = gregor.run("gregor shell node:list");
+        programs.forEach((id, program) -> assertThat(nodes)
+                .containsPattern(
+                        id + " +broker,controller +" + (program == Machine.Program.GREGOR ? "Gregor" : "other")));
+        assertThat(gregor.run("gregor shell change:list")).contains("num.io.threads");
+        assertThat(gregor.run("! gregor shell listener:set BROKER address=127.0.0.1:" + GregorProcess.freePort()))
+                .contains("run Kafka");
+    }
+
     private void check() {
         pipeline.assertComplete(inspection.records(Pipeline.SOURCE));
         security.assertEnforced(site.bootstrap(), Pipeline.SOURCE);
         inspection.assertOffsetsKept();
+        Map<Integer, Machine.Program> programs = inspection.noteLeaders();
+        if (programs.containsValue(Machine.Program.KAFKA)) {
+            site.machines().stream()
+                    .filter(machine -> programs.get(machine.id()) == Machine.Program.GREGOR)
+                    .findFirst()
+                    .ifPresent(gregor -> assertKafkaIsRecognised(gregor, programs));
+        }
         int batches = inspection.assertSameReplicas();
-        System.out.println("checked nodes=" + inspection.noteLeaders() + " quorumLeader="
+        System.out.println("checked nodes=" + programs + " quorumLeader="
                 + inspection.quorum().leaderId() + " sameBatches=" + batches + " " + pipeline);
     }
 }
