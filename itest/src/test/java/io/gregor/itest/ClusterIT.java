@@ -7,6 +7,7 @@ import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
 import io.gregor.itest.replication.InterBrokerCases;
 import io.gregor.itest.replication.MembershipCases;
+import io.gregor.itest.replication.MixedClusterCases;
 import io.gregor.itest.replication.ReassignmentCases;
 import io.gregor.itest.replication.ReplicaBeanCases;
 import io.gregor.itest.replication.ReplicaShellCases;
@@ -25,6 +26,9 @@ class ClusterIT {
 
     @Nested
     class InterBroker extends InterBrokerCases {}
+
+    @Nested
+    class MixedCluster extends MixedClusterCases {}
 
     @Nested
     class Membership extends MembershipCases {}

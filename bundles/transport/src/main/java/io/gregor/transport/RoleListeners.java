@@ -205,7 +205,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     }
 
     @Reference(
-            name = "metadata",
+            name = "applied",
             target = "(view=applied)",
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
