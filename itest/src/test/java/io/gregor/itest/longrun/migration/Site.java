@@ -67,11 +67,12 @@ final class Site implements AutoCloseable {
     /** Formats and starts Kafka's nodes, and waits until they serve. */
     void start() throws IOException {
         installLaunchers();
+        Map<String, Object> admin = security.client(Security.ADMIN);
+        // Without it, gregor check waits 15 seconds, which a first login can exceed on a saturated machine.
+        admin.put("request.timeout.ms", 60_000);
         Files.write(
                 directory.resolve("admin.properties"),
-                security.client(Security.ADMIN).entrySet().stream()
-                        .map(Object::toString)
-                        .toList());
+                admin.entrySet().stream().map(Object::toString).toList());
         String options = security.isOn()
                 ? Security.formatOptions()
                 : "--initial-controllers " + list(id -> id + "@" + controllers.get(id) + ":" + Uuid.randomUuid());
