@@ -49,9 +49,14 @@ public final class SettingRollouts implements RolloutKind {
         return new Change(
                 SETTINGS,
                 arguments.entrySet().stream()
-                        .map(one -> one.getKey() + "=" + one.getValue())
+                        .map(one -> one.getKey() + "=" + shown(one.getKey(), one.getValue()))
                         .collect(Collectors.joining(" ")),
                 Map.copyOf(arguments));
+    }
+
+    /** Any key of a plugin may hold a secret, and these texts reach the log and the journal. */
+    private static String shown(String key, @Nullable Object value) {
+        return SecretKeys.isKnownAsPublic(key) ? Objects.toString(value, "(none)") : SecretKeys.HIDDEN;
     }
 
     private static void refuseIf(boolean isRefused, String key, String reason) {
@@ -91,16 +96,17 @@ public final class SettingRollouts implements RolloutKind {
         public String effect() {
             return values.keySet().stream()
                     .map(key -> ofNode.containsKey(key)
-                            ? "keeps its own " + key + "=" + ofNode.get(key) + " until config:unset deletes it there"
-                            : key + " " + shown(key) + " -> " + values.get(key))
+                            ? "keeps its own " + key + "=" + shown(key, ofNode.get(key))
+                                    + " until config:unset deletes it there"
+                            : key + " " + previous(key) + " -> " + shown(key, values.get(key)))
                     .collect(Collectors.joining(", "));
         }
 
-        private String shown(String key) {
+        private String previous(String key) {
             Object value = before.values().originals().get(key);
             return before.isProvided(key)
                     ? SecretKeys.HIDDEN
-                    : Objects.toString(value == null ? before.values().values().get(key) : value, "(none)");
+                    : shown(key, value == null ? before.values().values().get(key) : value);
         }
 
         @Override

@@ -28,6 +28,20 @@ class SettingRolloutsTest {
     }
 
     @Test
+    void valuesOfPluginsAreHidden() {
+        FakeLiveConfig withPlugin = new FakeLiveConfig(FakeNodeConfig.of(Map.of("my.api.key", "4711")));
+        withPlugin.stored(LiveConfig.Scope.NODE, "my.pin", "4712");
+        SettingRollouts rollouts = new SettingRollouts(withPlugin);
+        var change = rollouts.read(Map.of("my.api.key", "4713", "my.pin", "4714", KEY, "12"));
+
+        assertThat(change.title()).contains("my.api.key=[hidden]", KEY + "=12").doesNotContain("471");
+        assertThat(rollouts.prepare(change, SimulatedCluster.terms(Set.of(), false, false))
+                        .effect())
+                .contains("my.pin=[hidden]", KEY + " 8 -> 12")
+                .doesNotContain("471");
+    }
+
+    @Test
     void valueOfTheNodeStays() {
         live.stored(LiveConfig.Scope.NODE, KEY, "9");
 
