@@ -68,6 +68,7 @@ final class NodeJudge {
             recent.removeLast();
         }
         Map<Integer, Traffic> window = history.last(recent.size());
+        Comparison ofClients = compare(last, others, Traffic::ofClients);
         hasNewErrors = false;
         for (String api : now.apis().keySet()) {
             if (now.api(api).requests() > 0) {
@@ -76,11 +77,11 @@ final class NodeJudge {
                     return errors;
                 }
                 Comparison ofSlice = compare(last, others, traffic -> traffic.api(api));
-                latency(api, ofSlice);
+                latency(api, ofSlice, ofClients);
                 refusals(api, ofSlice);
             }
         }
-        throughput(compare(last, others, Traffic::ofClients));
+        throughput(ofClients);
         connections(
                 now.connections(),
                 others.stream()
@@ -153,12 +154,15 @@ final class NodeJudge {
                 limit * PERCENT));
     }
 
-    private void latency(String api, Comparison seen) {
+    /** If the other nodes have no requests of this API, the slowdown of all their requests is excused. */
+    private void latency(String api, Comparison seen, Comparison ofClients) {
         double expectedMs = Math.max(UNKNOWN_MS, seen.othersNow().meanMs());
         if (seen.before().requests() >= FEW) {
-            double drift = seen.othersBefore().ns() == 0
+            Comparison beside =
+                    seen.othersBefore().requests() == 0 || seen.othersNow().requests() == 0 ? ofClients : seen;
+            double drift = beside.othersBefore().ns() == 0
                     ? 1
-                    : seen.othersNow().meanMs() / seen.othersBefore().meanMs();
+                    : beside.othersNow().meanMs() / beside.othersBefore().meanMs();
             expectedMs = seen.before().meanMs() * Math.max(1, Math.max(drift, load(seen.now(), seen.before())));
         }
         double limitMs = expectedMs * terms.latencyFactor() + TOLERANCE_MS;

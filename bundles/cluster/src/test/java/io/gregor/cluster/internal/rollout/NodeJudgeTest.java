@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.cluster.internal.rollout.SimulatedCluster.Load;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -84,6 +86,32 @@ class NodeJudgeTest {
         assertThat(cluster.rollOut()).contains("rolled back: node 2: too little traffic", "--allow-idle");
         assertThat(cluster.rollOut(1, SimulatedCluster.terms(Set.of(), true, false)))
                 .startsWith("rolled out");
+    }
+
+    @Test
+    void apiOfOneNodeMaySlowDownAsMuchAsTheOtherNodesDo() {
+        assertThat(judgeSlowCommits(40)).isEmpty();
+        assertThat(judgeSlowCommits(2).orElseThrow()).startsWith("OffsetCommit takes 40.0 ms");
+    }
+
+    /** All requests take 2 ms before the change. Only node 1 coordinates a group. */
+    private static Optional<String> judgeSlowCommits(long otherMs) {
+        TrafficHistory history = new TrafficHistory();
+        history.add(Map.of(1, Traffic.NONE, 2, Traffic.NONE));
+        history.add(Map.of(1, total("OffsetCommit", 0, 0), 2, total("Produce", 0, 0)));
+        NodeJudge judge = new NodeJudge(1, SimulatedCluster.terms(Set.of(), false, false), history);
+        Optional<String> symptom = Optional.empty();
+        for (long slices = 1; slices <= 5; slices++) {
+            history.add(Map.of(1, total("OffsetCommit", slices, 40), 2, total("Produce", slices, otherMs)));
+            symptom = judge.evaluate(List.of(2));
+        }
+        return symptom;
+    }
+
+    private static Traffic total(String api, long slices, long meanMs) {
+        long requests = 10 * (1 + slices);
+        return new Traffic(
+                Map.of(api, new ApiTraffic(requests, requests, requests, 0, 10 * (2 + slices * meanMs) * 1_000_000)));
     }
 
     private void everywhere(Function<SimulatedCluster.Node, Load> load) {
