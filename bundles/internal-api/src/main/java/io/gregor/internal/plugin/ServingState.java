@@ -49,6 +49,11 @@ public record ServingState(Kind kind, int sharePercent) {
         return kind == Kind.LIVE || kind == Kind.TRIAL;
     }
 
+    /** Whether its services are used for all connections. */
+    public boolean isUsedForAll() {
+        return isUsed() && sharePercent == 100;
+    }
+
     /** Used for a share of the connections. */
     public static ServingState trial(int sharePercent) {
         return new ServingState(Kind.TRIAL, sharePercent);

@@ -25,8 +25,8 @@ record BundleAuthorizer(
                         Objects.requireNonNullElse(bundle.getSymbolicName(), ""));
     }
 
-    /** Only the authorizer of a live bundle may decide. */
+    /** An authorizer may decide if its bundle is live, or on trial for all connections. */
     boolean isLive(Map<Long, ServingState> servingStates) {
-        return servingStates.getOrDefault(bundleId, ServingState.LIVE).isUsed();
+        return servingStates.getOrDefault(bundleId, ServingState.LIVE).isUsedForAll();
     }
 }

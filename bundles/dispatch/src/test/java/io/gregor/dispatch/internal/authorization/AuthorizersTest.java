@@ -51,6 +51,18 @@ class AuthorizersTest {
     private boolean isNodeStopping;
 
     @Test
+    void oneOnTrialDecidesOnlyIfTheTrialHasAllConnections() {
+        Authorizers authorizers = authorizers(Map.of());
+        authorizers.add(plugin(7, 7), new AllowOnePrincipal("nobody"));
+        authorizers.choice().servingStates(Map.of(8L, ServingState.trial(5)));
+        authorizers.add(plugin(8, 8), new AllowOnePrincipal("bob"));
+        assertThat(mayRead(authorizers, BOB)).isFalse();
+
+        authorizers.choice().servingStates(Map.of(8L, ServingState.trial(100)));
+        assertThat(mayRead(authorizers, BOB)).isTrue();
+    }
+
+    @Test
     void everythingIsAllowedWithoutAuthorizer() {
         Authorizers authorizers = authorizers(Map.of());
 

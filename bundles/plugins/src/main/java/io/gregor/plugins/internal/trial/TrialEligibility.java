@@ -26,7 +26,7 @@ final class TrialEligibility {
     static void check(List<OfferedService> own, List<OfferedService> others) throws RefusedJarException {
         for (OfferedService service : own) {
             Optional<String> global = service.types().stream()
-                    .filter(type -> AT_ONCE.stream().anyMatch(type::startsWith))
+                    .filter(TrialEligibility::appliesAtOnce)
                     .findFirst();
             if (global.isPresent()) {
                 throw new RefusedJarException(
@@ -42,8 +42,37 @@ final class TrialEligibility {
         checkRankings(own, others);
     }
 
-    /** The only check for a rollout, which tries a plugin on all connections. */
-    static void checkRankings(List<OfferedService> own, List<OfferedService> others) throws RefusedJarException {
+    /**
+     * Checks a bundle for a rollout, which tries it on all connections.
+     *
+     * @param previous the services of its live version, which stay registered during the trial
+     */
+    static void checkRollout(List<OfferedService> own, List<OfferedService> previous, List<OfferedService> others)
+            throws RefusedJarException {
+        checkRankings(own, others);
+        for (OfferedService old : previous) {
+            for (String type : old.types()) {
+                int ranking = own.stream()
+                        .filter(one -> one.types().contains(type))
+                        .mapToInt(OfferedService::ranking)
+                        .max()
+                        .orElse(old.ranking());
+                if (appliesAtOnce(type) && ranking < old.ranking()) {
+                    throw new RefusedJarException(
+                            "its service " + type + " cannot be tried: service.ranking=" + ranking
+                                    + " is below that of the live version, " + old.ranking(),
+                            "give it the same service.ranking, or copy it into deploy/ on each node");
+                }
+            }
+        }
+    }
+
+    private static boolean appliesAtOnce(String type) {
+        return AT_ONCE.stream().anyMatch(type::startsWith);
+    }
+
+    private static void checkRankings(List<OfferedService> own, List<OfferedService> others)
+            throws RefusedJarException {
         for (OfferedService service : own) {
             if (service.isA(RequestHandler.class)) {
                 checkRanking(service, others);

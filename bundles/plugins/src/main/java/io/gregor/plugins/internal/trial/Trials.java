@@ -154,10 +154,11 @@ public final class Trials {
     private void checkReadiness(Trial trial) {
         Bundle bundle = Objects.requireNonNull(trial.plugin().bundle());
         PluginBundle previous = previous(trial);
-        Readiness readiness = parts.readinessCheck().check(bundle, previous == null ? null : previous.bundle());
+        Bundle live = previous == null ? null : previous.bundle();
+        Readiness readiness = parts.readinessCheck().check(bundle, live);
         boolean isLate = time.nanoseconds() - trial.plugin().deadlineNs() >= 0;
         switch (readiness.kind()) {
-            case READY -> serve(trial, bundle);
+            case READY -> serve(trial, bundle, live);
             case FAILED -> refuse(trial, new RefusedJarException(readiness.reason(), readiness.advice()));
             case WAITING -> {
                 if (isLate) {
@@ -167,10 +168,11 @@ public final class Trials {
         }
     }
 
-    private void serve(Trial trial, Bundle bundle) {
+    private void serve(Trial trial, Bundle bundle, @Nullable Bundle live) {
         try {
             if (trial.isOfRollout()) {
-                TrialEligibility.checkRankings(OfferedService.of(bundle), others(bundle));
+                TrialEligibility.checkRollout(
+                        OfferedService.of(bundle), live == null ? List.of() : OfferedService.of(live), others(bundle));
             } else {
                 TrialEligibility.check(OfferedService.of(bundle), others(bundle));
             }

@@ -15,6 +15,17 @@ class TrialEligibilityTest {
     private static final OfferedService STOCK = handler("io.gregor.handlers-cluster", "60", 0);
 
     @Test
+    void rolloutRefusesAServiceThatItsLiveVersionOutranks() {
+        String type = "org.apache.kafka.server.authorizer.Authorizer";
+        List<OfferedService> live = List.of(new OfferedService("a", List.of(type), Set.of(), Set.of(), 5));
+
+        assertThatThrownBy(() -> TrialEligibility.checkRollout(List.of(service("a", type)), live, List.of()))
+                .hasMessageContaining("service.ranking=0 is below that of the live version, 5");
+        assertThatCode(() -> TrialEligibility.checkRollout(live, live, List.of()))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
     void handlersAboveTheOthersAndFiltersCanBeTried() {
         assertThatCode(() -> TrialEligibility.check(
                         List.of(handler("a", "60", 1), service("a", RequestFilter.class.getName())), List.of(STOCK)))

@@ -29,7 +29,7 @@ public final class SecurityServices {
     }
 
     private boolean isUsed(long bundleId) {
-        return servingStates.getOrDefault(bundleId, ServingState.LIVE).isUsed();
+        return servingStates.getOrDefault(bundleId, ServingState.LIVE).isUsedForAll();
     }
 
     public void addLayers(ServiceReference<ChannelLayers> reference, ChannelLayers service) {
