@@ -205,7 +205,7 @@ final class EffectiveValues {
         applied = applied.withKeysFrom(taken, wanted());
         try {
             current = layers.read(applied);
-            remembered.update(applied, current);
+            remembered.update(applied.withKeysFrom(tried.keySet(), stored), current);
         } catch (InvalidSettingsException refused) {
             LOGGER.warn("the applied dynamic values are not valid together: {}", refused.getMessage());
         }

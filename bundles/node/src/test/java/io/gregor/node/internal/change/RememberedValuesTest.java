@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RememberedValuesTest {
     private static final String PASSWORD = "listener.name.controller.ssl.key.password";
+    private static final String LIMIT = "listener.name.controller.max.connections";
     private static final String MOVED = "listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9193";
 
     @TempDir
@@ -31,6 +32,17 @@ class RememberedValuesTest {
         file = Files.createDirectory(home.resolve("data")).resolve(RememberedValues.FILE_NAME);
         start();
         rig.seen(StoredValues.NONE);
+    }
+
+    @Test
+    void aDefaultOnTrialIsRememberedOnlyOnceItIsStored() {
+        rig.reconfiguration.tryDefaults(Map.of(LIMIT, "70"));
+        assertThat(part.has).containsKey(LIMIT);
+        assertThat(file).doesNotExist();
+
+        rig.change(Scope.CLUSTER, LIMIT + "=70");
+        rig.reconfiguration.tryDefaults(Map.of());
+        assertThat(file).content().contains(LIMIT + "=70");
     }
 
     @Test
@@ -83,7 +95,7 @@ class RememberedValuesTest {
     }
 
     private void start() {
-        part = new FakePart(PASSWORD, "listeners", "max.connections");
+        part = new FakePart(PASSWORD, LIMIT, "listeners", "max.connections");
         rig = new ReconfigurationRig(
                 home,
                 NodeFile.combined(home)
