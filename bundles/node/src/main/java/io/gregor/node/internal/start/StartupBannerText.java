@@ -47,28 +47,41 @@ public final class StartupBannerText {
         BoundListeners broker = bound.get(Role.BROKER);
         BoundListeners controller = bound.get(Role.CONTROLLER);
         if (broker != null) {
-            String server = quoted(address(plainFirst(broker.advertised())));
+            Endpoint endpoint = plainFirst(broker.advertised());
+            String server = server(endpoint);
+            boolean isPlain = isPlain(endpoint);
+            if (isPlain) {
+                entry(
+                        text,
+                        "try it",
+                        "echo world | kcat -b " + server + " -P -t hello; kcat -b " + server + " -C -t hello -e");
+            }
             entry(
                     text,
-                    "try it",
-                    "echo world | kcat -b " + server + " -P -t hello; kcat -b " + server + " -C -t hello -e");
-            entry(text, "", "kafka-console-producer.sh --bootstrap-server " + server + " --topic hello");
+                    isPlain ? "" : "try it",
+                    "kafka-console-producer.sh --bootstrap-server " + server + " --topic hello");
             entry(
                     text,
                     "",
                     "kafka-console-consumer.sh --bootstrap-server " + server + " --topic hello --from-beginning");
         } else if (controller != null) {
-            String server = quoted(address(plainFirst(controller.advertised())));
+            String server = server(plainFirst(controller.advertised()));
             entry(text, "try it", "kafka-metadata-quorum.sh --bootstrap-controller " + server + " describe --status");
         }
     }
 
+    /** The address for a tool, and the option for the user's TLS and SASL settings if the listener needs them. */
+    private static String server(Endpoint endpoint) {
+        return quoted(address(endpoint)) + (isPlain(endpoint) ? "" : " --command-config client.properties");
+    }
+
+    private static boolean isPlain(Endpoint endpoint) {
+        return endpoint.securityProtocol() == SecurityProtocol.PLAINTEXT;
+    }
+
     /** A client without a configuration file can use a plaintext listener only. */
     private static Endpoint plainFirst(List<Endpoint> endpoints) {
-        return endpoints.stream()
-                .filter(endpoint -> endpoint.securityProtocol() == SecurityProtocol.PLAINTEXT)
-                .findFirst()
-                .orElse(endpoints.get(0));
+        return endpoints.stream().filter(StartupBannerText::isPlain).findFirst().orElse(endpoints.get(0));
     }
 
     private static String addresses(List<Endpoint> endpoints) {

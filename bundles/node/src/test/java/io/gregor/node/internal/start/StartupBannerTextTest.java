@@ -25,6 +25,16 @@ class StartupBannerTextTest {
     Path home;
 
     @Test
+    void aSecuredListenerGetsNoPlaintextCommands() {
+        String text = text(NodeFile.combined(home).read(), home)
+                .of(Map.of(Role.BROKER, bound(new Endpoint("SSL", SecurityProtocol.SSL, "h", 1))));
+
+        assertThat(text)
+                .contains("try it", "--bootstrap-server h:1 --command-config client.properties --topic hello")
+                .doesNotContain("kcat");
+    }
+
+    @Test
     void namesTheAddressesThatClientsCanUse() {
         String text = text(NodeFile.combined(home).read(), Path.of("/opt/gregor"))
                 .of(Map.of(
