@@ -18,11 +18,16 @@ public interface PreparedChange {
 
     /** A change that needs no preparation. */
     static PreparedChange of(Runnable commit) {
+        return of(commit, "");
+    }
+
+    /** A change that needs no preparation, and has this report. */
+    static PreparedChange of(Runnable commit, String report) {
         return new PreparedChange() {
             @Override
             public CompletableFuture<String> commit() {
                 commit.run();
-                return CompletableFuture.completedFuture("");
+                return CompletableFuture.completedFuture(report);
             }
 
             @Override

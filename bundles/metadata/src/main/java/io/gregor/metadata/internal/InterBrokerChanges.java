@@ -47,16 +47,16 @@ public record InterBrokerChanges(OutgoingSecurity security, Supplier<ClusterImag
         OutgoingSettings now = security.settings();
         OutgoingSettings next = OutgoingSettings.toBrokers(change.after());
         List<Integer> unchecked = change.isReplay() ? List.of() : checkFollowers(change);
+        String report = unchecked.isEmpty()
+                ? ""
+                : "the settings of brokers=" + unchecked + " could not be read: check that they follow";
         boolean isNewProtocol = next.protocol() != now.protocol();
         boolean isNewLogin = !next.listener().equals(now.listener())
                 || !next.mechanism().equals(now.mechanism())
                 || change.keys().stream().anyMatch(next::isLogin);
         if (!isNewProtocol && !isNewLogin && change.keys().stream().noneMatch(next::uses)) {
-            return PreparedChange.of(() -> {});
+            return PreparedChange.of(() -> {}, report);
         }
-        String report = isNewProtocol && !unchecked.isEmpty()
-                ? "the settings of brokers=" + unchecked + " could not be read: check that they follow"
-                : "";
         return security.prepare(
                 next,
                 candidate -> {

@@ -2,6 +2,7 @@ package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.node.internal.config.KnownKeys;
@@ -139,6 +140,7 @@ final class ProposalRules {
             if (values.containsKey(SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG)) {
                 ofOneNode.add(SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG);
             }
+            values.keySet().stream().filter(InterBrokerKeys::contain).forEach(ofOneNode::add);
             refuse(ofOneNode, "Cannot update these configs at default cluster level, broker id must be specified: ");
         }
     }

@@ -22,6 +22,7 @@ class ProposalRulesTest {
             "num.io.threads",
             "listeners",
             "advertised.listeners",
+            "inter.broker.listener.name",
             "max.connections",
             "listener.name.plaintext.max.connections",
             "listener.name.plaintext.connections.max.idle.ms");
@@ -41,6 +42,8 @@ class ProposalRulesTest {
                         + " (dynamic default config)",
                 "CLUSTER|listeners=PLAINTEXT://a:1|Cannot update these configs at default cluster level, broker id must be"
                         + " specified: [listeners]",
+                "CLUSTER|inter.broker.listener.name=PLAINTEXT|Cannot update these configs at default cluster level, broker id"
+                        + " must be specified: [inter.broker.listener.name]",
                 "CLUSTER|advertised.listeners=PLAINTEXT://a:1|Cannot update these configs at default cluster level, broker id"
                         + " must be specified: [advertised.listeners]",
                 "CLUSTER|listener.name.plaintext.connections.max.idle.ms=9|Cannot update these configs at default cluster"
