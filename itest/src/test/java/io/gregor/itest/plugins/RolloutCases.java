@@ -74,9 +74,9 @@ public class RolloutCases {
         Path good = RolloutJars.good(deploy(1));
         soon().until(() -> shell(1, 0, "plugin:list state=live").contains(RolloutJars.NAME));
 
-        assertThat(shell(1, 0, "plugin:rollout " + RolloutJars.NAME + " --allow-idle" + BRIEFLY))
+        assertThat(rollout(1, 0, "plugin:rollout " + RolloutJars.NAME + " --allow-idle" + BRIEFLY))
                 .contains("node 1: has this jar already", "rolled out", "nodes=1,2,3");
-        assertThat(shell(1, 1, "plugin:rollout " + RolloutJars.throwing(jars) + " --for 2s" + ANY_LATENCY))
+        assertThat(rollout(1, 1, "plugin:rollout " + RolloutJars.throwing(jars) + " --for 2s" + ANY_LATENCY))
                 .contains("rolled back: node", "failed requests")
                 .containsOnlyOnce("on trial for");
 
@@ -90,12 +90,12 @@ public class RolloutCases {
 
     @Test
     void badSettingGoesBackAndAGoodOneBecomesTheClusterDefault() {
-        assertThat(shell(1, 1, "config:rollout message.max.bytes=128" + ANY_LATENCY))
+        assertThat(rollout(1, 1, "config:rollout message.max.bytes=128" + ANY_LATENCY))
                 .contains("rolled back: node", "MESSAGE_TOO_LARGE")
                 .containsOnlyOnce("on trial for");
         assertThat(shell(2, 0, "config:show message.max.bytes")).contains("value        1048588");
 
-        assertThat(shell(1, 0, "config:rollout message.max.bytes=2000000 --allow-idle" + BRIEFLY))
+        assertThat(rollout(1, 0, "config:rollout message.max.bytes=2000000 --allow-idle" + BRIEFLY))
                 .contains("rolled out", "nodes=1,2,3,100");
         for (int broker : Cluster.BROKERS) {
             assertThat(shell(broker, 0, "config:show message.max.bytes"))
@@ -106,11 +106,11 @@ public class RolloutCases {
     @Test
     void anotherBrokerShowsAndAbortsARolloutAndCannotStartASecond() {
         Future<String> first = threads.submit(
-                () -> shell(1, 1, "config:rollout queued.max.requests=600 --for 4m --max-errors 100%" + ANY_LATENCY));
+                () -> rollout(1, 1, "config:rollout queued.max.requests=600 --for 4m --max-errors 100%" + ANY_LATENCY));
         soon().until(() -> Cluster.BROKERS.stream().anyMatch(this::hasValueOnTrial));
 
         assertThat(shell(3, 0, "rollout:show")).contains("queued.max.requests=600", "steered by node 1");
-        assertThat(shell(3, 1, "config:rollout queued.max.requests=700")).contains("is in progress");
+        assertThat(rollout(3, 1, "config:rollout queued.max.requests=700")).contains("is in progress");
         assertThat(shell(3, 0, "rollout:abort")).contains("rolled back: aborted by");
 
         assertThat(Waits.get(first)).contains("rolled back: aborted by");
@@ -124,6 +124,12 @@ public class RolloutCases {
 
     private Path deploy(int broker) {
         return cluster.spec(broker).home().resolve("deploy");
+    }
+
+    /** A rollout is refused while a broker is fenced, which a stall can cause. */
+    private String rollout(int node, int status, String command) {
+        cluster.awaitUnfenced();
+        return shell(node, status, command);
     }
 
     private String shell(int node, int status, String command) {

@@ -255,7 +255,9 @@ public class InterBrokerCases {
         assertThat(result.status()).as(result.output()).isZero();
     }
 
+    /** Only unfenced brokers are asked for their settings, and a stall can fence them. */
     private void assertRefused(String command, String reason) {
+        cluster.awaitUnfenced();
         Finished result = cluster.shell(1, command);
         assertThat(result.output()).contains(reason);
         assertThat(result.status()).isNotZero();
