@@ -70,6 +70,7 @@ final class Site implements AutoCloseable {
         Map<String, Object> admin = security.client(Security.ADMIN);
         // Without it, gregor check waits 15 seconds, which a first login can exceed on a saturated machine.
         admin.put("request.timeout.ms", 60_000);
+        admin.put("default.api.timeout.ms", 60_000);
         Files.write(
                 directory.resolve("admin.properties"),
                 admin.entrySet().stream().map(Object::toString).toList());
