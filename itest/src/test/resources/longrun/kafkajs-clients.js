@@ -36,7 +36,11 @@ async function produce() {
 
 async function consume() {
   const consumer = kafka.consumer({ groupId: topic })
-  consumer.on(consumer.events.CRASH, ({ payload }) => report(payload.restart ? 'restarted' : 'error', payload.error))
+  consumer.on(consumer.events.CRASH, ({ payload }) => {
+    report(payload.restart ? 'restarted' : 'error', payload.error)
+    // The error is counted. A new consumer lets the run come to its end.
+    if (!payload.restart) pause(1000).then(consume)
+  })
   await consumer.connect()
   await consumer.subscribe({ topic, fromBeginning: true })
   await consumer.run({ eachMessage: async ({ message }) => report('read', message.key) })

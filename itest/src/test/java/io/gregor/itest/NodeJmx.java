@@ -34,13 +34,18 @@ public final class NodeJmx implements AutoCloseable {
 
     /** Attaches to the current process. After a restart, attach again. */
     public static NodeJmx attach(GregorProcess node) throws IOException {
+        return attach(node.pid());
+    }
+
+    /** Attaches to the JVM of any node. */
+    public static NodeJmx attach(long pid) throws IOException {
         try {
-            VirtualMachine machine = VirtualMachine.attach(String.valueOf(node.pid()));
+            VirtualMachine machine = VirtualMachine.attach(String.valueOf(pid));
             String address = machine.startLocalManagementAgent();
             machine.detach();
             return new NodeJmx(JMXConnectorFactory.connect(new JMXServiceURL(address)));
         } catch (AttachNotSupportedException unexpected) {
-            throw new IOException("pid=" + node.pid(), unexpected);
+            throw new IOException("pid=" + pid, unexpected);
         }
     }
 

@@ -291,9 +291,9 @@ public final class Cluster implements AutoCloseable {
         return ShellSocket.call(spec(id).home(), command);
     }
 
-    /** Attaches to a {@link GregorNode}; the caller closes the result. */
+    /** Attaches to a node; the caller closes the result. */
     public NodeJmx jmx(int id) throws IOException {
-        return NodeJmx.attach(((GregorNode) members.get(id).node).process());
+        return NodeJmx.attach(members.get(id).process.pid());
     }
 
     /** Sends one request to a node, on a new connection. */

@@ -56,8 +56,4 @@ public final class GregorNode implements ClusterNode {
     public String logText() {
         return process == null ? "" : process.logText();
     }
-
-    GregorProcess process() {
-        return process;
-    }
 }

@@ -2,6 +2,7 @@ package io.gregor.itest.cluster;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,13 +27,12 @@ public record NodeSpec(
         return id >= Cluster.CONTROLLER;
     }
 
-    /** The value of a key that is among the settings. */
-    public String setting(String key) {
+    /** The value that the settings give a key. */
+    public Optional<String> setting(String key) {
         return settings.stream()
                 .filter(setting -> setting.startsWith(key + "="))
                 .reduce((earlier, later) -> later)
-                .orElseThrow()
-                .substring(key.length() + 1);
+                .map(setting -> setting.substring(key.length() + 1));
     }
 
     /** The same node with more settings. */

@@ -40,7 +40,7 @@ public final class KafkaNode implements ClusterNode {
     private final Path config;
     private final Path log;
 
-    KafkaNode(NodeSpec spec, Path libs) {
+    public KafkaNode(NodeSpec spec, Path libs) {
         this.spec = spec;
         this.libs = libs;
         config = spec.home().resolve("server.properties");
@@ -54,7 +54,10 @@ public final class KafkaNode implements ClusterNode {
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
-        run("kafka.tools.StorageTool", "format", "-t", Cluster.ID, "-c", config.toString());
+        List<String> arguments = new ArrayList<>(
+                List.of("kafka.tools.StorageTool", "format", "-t", Cluster.ID, "-c", config.toString()));
+        arguments.addAll(spec.formatOptions());
+        run(arguments.toArray(String[]::new));
     }
 
     @Override

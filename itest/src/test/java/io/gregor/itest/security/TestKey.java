@@ -55,7 +55,7 @@ public record TestKey(PrivateKey key, List<X509Certificate> chain) {
         return chain.stream().map(TestStores::pem).collect(Collectors.joining());
     }
 
-    private KeyStore store(String type) {
+    KeyStore store(String type) {
         try {
             KeyStore store = KeyStore.getInstance(type);
             store.load(null, null);

@@ -12,6 +12,8 @@ import java.security.KeyStore;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -33,13 +35,27 @@ public final class TestStores {
 
     /** A TLS context without a key that trusts these authorities. */
     public static SSLContext trusting(X509Certificate... trusted) {
+        return context(new KeyManager[0], trusted);
+    }
 
+    /** A TLS context with a key. */
+    public static SSLContext presenting(TestKey key, X509Certificate... trusted) {
+        try {
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(key.store("JKS"), PASSWORD);
+            return context(keys.getKeyManagers(), trusted);
+        } catch (GeneralSecurityException fault) {
+            throw new IllegalStateException(fault);
+        }
+    }
+
+    private static SSLContext context(KeyManager[] keys, X509Certificate... trusted) {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trust("PKCS12", trusted));
 
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(keys, trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException fault) {
             throw new IllegalStateException(fault);
