@@ -90,12 +90,15 @@ final class BrokerProbe extends Probe {
     private void fill(Wire wire) {
         long waitsSinceMs = wire.waitsSinceMs();
         if (silence.isOverdue(waitsSinceMs)) {
-            work.findings()
-                    .add(
-                            Check.RESPONSE_MISSING,
-                            "%s, for %d ms now, while the broker responds on another connection",
-                            wire,
-                            Work.nowMs() - waitsSinceMs);
+            // A new connection may wait in the backlog while the broker is at max.connections.
+            if (wire.hasResponded()) {
+                work.findings()
+                        .add(
+                                Check.RESPONSE_MISSING,
+                                "%s, for %d ms now, while the broker responds on another connection",
+                                wire,
+                                Work.nowMs() - waitsSinceMs);
+            }
             wire.close();
         } else if (wire.inFlight() <= 2 || Work.nowMs() - wire.sentMs() > NUDGE_MS) {
             wire.send(Requests.delayedFetch(fetched, fetchOffset, 500 + random.nextInt(500)));
