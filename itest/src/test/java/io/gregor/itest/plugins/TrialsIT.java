@@ -108,6 +108,8 @@ class TrialsIT {
         load.during(behaviour + " taken out", this::sendUntilTrialEnds);
 
         clients.assertAll(ownId);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(shell("plugin:list")).doesNotContain(NAME));
         assertThat(node.home().resolve("deploy").resolve(jar.getFileName())).doesNotExist();
         assertThat(change(2)).contains("taken out: " + reason, "1.0.0 on trial (50%)", "node");
         assertThat(node.logText().lines().filter(line -> line.contains("WARN") && line.contains(reason)))

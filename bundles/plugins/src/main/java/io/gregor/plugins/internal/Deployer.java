@@ -134,7 +134,8 @@ public final class Deployer implements Plugins {
             deployment.start();
             host.started();
         }
-        long nextMs = Math.min(deployment.poll(), trials.poll());
+        // Trials come first: the end of one starts a drain, which the deployment must see to ask for the next poll.
+        long nextMs = Math.min(trials.poll(), deployment.poll());
         List<PluginBundle> all = new ArrayList<>(trials.shown());
         all.addAll(deployment.shown());
         shown.replace(all);

@@ -26,7 +26,6 @@ final class DeployerThread {
     /**
      * Creates the thread without starting it.
      *
-     * @param poll called after each order, and when the time is over that it returned last, in milliseconds
      * @param poll called when the queue has run empty; returns the milliseconds after which to call it again
      */
     DeployerThread(LongSupplier poll) {
