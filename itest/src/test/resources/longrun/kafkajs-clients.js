@@ -19,7 +19,8 @@ function socketFactory(options) {
 
 const [bootstrap, topic, pauseMs, mechanism, username, password, authority] = process.argv.slice(2)
 const security = mechanism && { ssl: { ca: readFileSync(authority) }, sasl: { mechanism, username, password } }
-const kafka = new Kafka({ brokers: bootstrap.split(','), socketFactory, ...security })
+const patience = process.env.KAFKAJS_RETRIES && { retry: { retries: Number(process.env.KAFKAJS_RETRIES) } }
+const kafka = new Kafka({ brokers: bootstrap.split(','), socketFactory, ...security, ...patience })
 
 async function produce() {
   const producer = kafka.producer()

@@ -47,6 +47,7 @@ public final class DefaultClients implements AutoCloseable {
     private final Pace pace = new Pace();
     private final Map<Tally, CompletableFuture<?>> running = new LinkedHashMap<>();
     private final List<Process> processes = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
 
     /** Clients of a PLAINTEXT listener. */
     public DefaultClients(String bootstrap, Path directory) {
@@ -81,6 +82,11 @@ public final class DefaultClients implements AutoCloseable {
         } catch (IOException missing) {
             throw new AssertionError(message, missing);
         }
+    }
+
+    /** Replaces the default of five retries. Call it before {@link #start}. */
+    void setKafkajsRetries(int retries) {
+        environment.put("KAFKAJS_RETRIES", String.valueOf(retries));
     }
 
     public void start() throws IOException {
@@ -208,8 +214,9 @@ public final class DefaultClients implements AutoCloseable {
         List<String> command = new ArrayList<>(
                 List.of(interpreter, script.toString(), bootstrap, tally.library(), String.valueOf(PAUSE_MS)));
         command.addAll(loginArguments);
-        Process process =
-                new ProcessBuilder(command).redirectError(log.toFile()).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
+        builder.environment().putAll(environment);
+        Process process = builder.start();
         processes.add(process);
         running.put(tally, Background.run(() -> {
             process.inputReader().lines().forEach(tally::accept);

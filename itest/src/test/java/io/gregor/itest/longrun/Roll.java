@@ -6,7 +6,6 @@ import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import org.apache.kafka.common.ElectionType;
 
 /** Owned by the test thread. Restarts one node at a time under load, as an operator does. */
@@ -38,14 +37,9 @@ record Roll(Cluster cluster, DefaultClients clients) {
 
     /** Checks that no acknowledged record is lost, and that no error has reached an application. */
     void assertUnharmed() {
-        assertUnharmedExcept(error -> false);
-    }
-
-    /** The same, with errors that are only counted. */
-    void assertUnharmedExcept(Predicate<String> isExpected) {
         assertThat(clients.tallies()).allSatisfy(tally -> {
             assertThat(clients.lost(tally).stream()).as("lost records").isEmpty();
-            assertThat(tally.errors()).as("errors").allMatch(isExpected);
+            assertThat(tally.errors()).as("errors").isEmpty();
         });
     }
 }

@@ -49,26 +49,23 @@ class RollingUpdateIT {
             cluster.start();
             createTopics(cluster);
             try (DefaultClients clients = new DefaultClients(cluster.bootstrap(), directory)) {
+                if (replicas == 1) {
+                    // As docs/upgrade.md advises: such a partition has no leader while its broker restarts.
+                    clients.setKafkajsRetries(10);
+                }
                 clients.start();
                 clients.awaitProgress();
                 Roll roll = new Roll(cluster, clients);
                 // The same order both ways: the controller of each release meets the brokers of the other.
                 moveTo(GregorProcess.DISTRIBUTION, "update", roll);
                 moveTo(previous, "rollback", roll);
-                roll.assertUnharmedExcept(this::isUnavoidable);
+                roll.assertUnharmed();
                 System.out.println("PASSED: " + options + " lost=0 " + clients.tallies());
             }
         } catch (RuntimeException | AssertionError failure) {
             System.out.println("FAILED: " + options + " directory=" + directory + " " + failure);
             throw failure;
         }
-    }
-
-    /** A partition with one replica has no leader while its broker restarts, and kafkajs gives up after five retries. */
-    private boolean isUnavoidable(String error) {
-        return replicas == 1
-                && error.contains("KafkaJS")
-                && error.contains("There is no leader for this topic-partition");
     }
 
     private ClusterNode node(NodeSpec spec) {
