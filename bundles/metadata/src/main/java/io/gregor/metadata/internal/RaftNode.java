@@ -110,13 +110,13 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                 endpoints,
                 Feature.KRAFT_VERSION.supportedVersionRange(),
                 quorum);
-        driver = new KafkaRaftClientDriver<>(client, threadPrefix, explaining(fatal), logContext);
+        driver = new PacedRaftDriver(client, threadPrefix, explaining(fatal), logContext);
         ReplicaKey self = ReplicaKey.of(config.nodeId(), identity.metadataDirectoryId());
         address = new VoterAddress(client, self, channel.listenerName(), endpoints, this::voters);
     }
 
     private VoterSet voters() {
-        return LatestVoters.of(client);
+        return RaftInternals.voters(client);
     }
 
     /** This node's entry in the voter set. Use it after {@link #start}. */

@@ -1,0 +1,39 @@
+package io.gregor.metadata.internal;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.QuorumState;
+import org.apache.kafka.raft.VoterSet;
+import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
+
+/** Reads state of Kafka's Raft client that it has no public method for. Immutable. */
+final class RaftInternals {
+    private static final VarHandle STATE = field("partitionState", KRaftControlRecordStateMachine.class);
+    private static final VarHandle QUORUM = field("quorum", QuorumState.class);
+
+    private RaftInternals() {}
+
+    /**
+     * The last voter set in the local log, committed or not; empty before the client is initialized. The client's methods
+     * only find a voter whose id is known, and its listeners get no record while there is no leader. Any thread.
+     */
+    static VoterSet voters(KafkaRaftClient<?> client) {
+        var state = (KRaftControlRecordStateMachine) STATE.getVolatile(client);
+        return state == null ? VoterSet.empty() : state.lastVoterSet();
+    }
+
+    /** The role of an initialized client in the quorum. Only for the thread that polls it. */
+    static QuorumState quorum(KafkaRaftClient<?> client) {
+        return (QuorumState) QUORUM.getVolatile(client);
+    }
+
+    private static VarHandle field(String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(KafkaRaftClient.class, MethodHandles.lookup())
+                    .findVarHandle(KafkaRaftClient.class, name, type);
+        } catch (ReflectiveOperationException fault) {
+            throw new LinkageError("this version of Kafka has no KafkaRaftClient." + name, fault);
+        }
+    }
+}
