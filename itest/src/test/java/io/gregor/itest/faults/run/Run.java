@@ -95,7 +95,9 @@ final class Run {
             } else {
                 Step step = schedule.next();
                 Schedule.pass(step.calm());
-                maker.accept(step);
+                if (timeline.findings().isEmpty()) {
+                    maker.accept(step);
+                }
             }
         }
     }
