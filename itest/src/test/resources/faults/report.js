@@ -23,7 +23,7 @@ function nameBars() {
   const isDense = plots.classList.toggle('dense', width < MIN_PIXELS_PER_SECOND * plots.dataset.ms / 1000);
   const left = bar => bar ? parseFloat(bar.style.left) * width / 100 : width;
   for (const lane of plots.querySelectorAll('.lane')) {
-    for (const kind of ['.fault, .note', '.change']) {
+    for (const kind of [lane === plots.querySelector('.lane') ? '.fault, .note' : '.fault', '.change']) {
       lane.querySelectorAll(kind).forEach((bar, index, bars) => {
         const room = left(bars[index + 1]) - left(bar) - 3;
         bar.firstChild.style.maxWidth = isDense || room < MIN_NAME_PIXELS ? '0' : `${room}px`;
