@@ -72,7 +72,7 @@ public final class Disks implements Part {
                                 "disk-repaired",
                                 node + (node.isAlive() ? " still runs, and is killed" : " has ended by itself"));
                 node.kill();
-                disks.get(node).become(State.HEALTHY);
+                disks.get(node).repair();
                 node.start();
             });
         });

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 /** Shared: any thread. The process {@code faulty-disk}, which covers one directory. The files stay there when it ends. */
 final class FaultyDisk implements AutoCloseable {
     enum State {
-        HEALTHY("healthy"),
         FULL("full"),
         READ_ONLY("read-only"),
         FAILING("failing");
@@ -45,6 +44,12 @@ final class FaultyDisk implements AutoCloseable {
         close();
         mount();
         return loss;
+    }
+
+    /** Mounts anew, because the kernel would report a failed writeback to the next process that syncs the file. */
+    synchronized void repair() {
+        close();
+        mount();
     }
 
     @Override

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.gregor.itest.faults.disk.FaultyDisk.State;
 import java.io.IOException;
@@ -32,6 +33,7 @@ record SelfCheck(FaultyDisk disk, Path directory) {
             check.refusesWritesWhile(State.FULL);
             check.refusesWritesWhile(State.READ_ONLY);
             check.refusesWritesWhile(State.FAILING);
+            check.syncsAgainAfterARepair();
         }
         Utils.delete(directory.toFile());
     }
@@ -107,8 +109,21 @@ record SelfCheck(FaultyDisk disk, Path directory) {
                 assertThat(file).hasContent("synced");
             }
         }
-        disk.become(State.HEALTHY);
+        disk.repair();
         assertThat(Files.writeString(file, " again", APPEND)).hasContent("synced again");
+    }
+
+    private void syncsAgainAfterARepair() throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(synced("mapped").toFile(), "rw")) {
+            file.getChannel().map(MapMode.READ_WRITE, 0, 1).put((byte) 1);
+            disk.become(State.FAILING);
+            // Closing writes the page back, which fails.
+            catchIOException(file::close);
+        }
+
+        disk.repair();
+
+        assertThat(synced("mapped")).hasContent("synced");
     }
 
     private Path synced(String name) throws IOException {
