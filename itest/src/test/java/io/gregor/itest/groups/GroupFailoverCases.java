@@ -50,6 +50,8 @@ public class GroupFailoverCases {
             member.subscribe(List.of(data.topic()));
             soon().until(() -> member.poll(Duration.ofMillis(100)).isEmpty()
                     && !member.assignment().isEmpty());
+            // Ends an OffsetFetch that the last poll left pending: committed() would return its old response.
+            assertThat(member.position(data)).isZero();
 
             for (long offset = 1; offset <= 3; offset++) {
                 member.commitSync(Map.of(data, new OffsetAndMetadata(offset)));
