@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
@@ -101,7 +102,8 @@ public class MembershipCases {
     }
 
     private long committed(TopicPartition partition) {
-        return get(cluster.admin().listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata())
+        var stable = new ListConsumerGroupOffsetsOptions().requireStable(true);
+        return get(cluster.admin().listConsumerGroupOffsets(GROUP, stable).partitionsToOffsetAndMetadata())
                 .get(partition)
                 .offset();
     }
