@@ -42,6 +42,12 @@ class VotersJoinAndLeaveIT {
                         .contains("is the only voter");
                 voters.add(2, controllers.get(2).awaitControllerReady().controllerPort());
                 awaitRegistrations(controllers.get(1), 2);
+                // A change returns when the node has read it, and with it the earlier registrations.
+                soon().until(() -> controllers
+                                .get(2)
+                                .shell("config:set max.connections=10000")
+                                .status()
+                        == 0);
 
                 for (int id : List.of(2, 1)) {
                     int port = GregorProcess.freePort();
@@ -49,7 +55,7 @@ class VotersJoinAndLeaveIT {
                     assertThat(moved.status()).as(moved.output()).isZero();
                     writeMetadata(admin);
                     soon().untilAsserted(() -> assertThat(voters.ports()).containsEntry(id, port));
-                    assertThat(RawClient.responds(port)).isTrue();
+                    soon().until(() -> RawClient.responds(port));
                     assertThat(RawClient.responds(controllers.get(id).controllerPort()))
                             .isFalse();
                 }

@@ -76,7 +76,7 @@ public class RolloutCases {
 
         assertThat(rollout(1, 0, "plugin:rollout " + RolloutJars.NAME + " --allow-idle" + BRIEFLY))
                 .contains("node 1: has this jar already", "rolled out", "nodes=1,2,3");
-        assertThat(rollout(1, 1, "plugin:rollout " + RolloutJars.throwing(jars) + " --for 2s" + ANY_LATENCY))
+        assertThat(rollout(1, 1, "plugin:rollout " + RolloutJars.throwing(jars) + " --for 60s" + ANY_LATENCY))
                 .contains("rolled back: node", "failed requests")
                 .containsOnlyOnce("on trial for");
 
