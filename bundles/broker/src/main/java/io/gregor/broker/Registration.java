@@ -1,14 +1,17 @@
 package io.gregor.broker;
 
 import io.gregor.broker.internal.BrokerRegistrationRewriter;
+import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.Configurations;
+import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.registration.AdvertisedListeners;
 import io.gregor.internal.registration.RegistrationChannel;
 import io.gregor.internal.storage.LogDirectories;
@@ -32,6 +35,7 @@ import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.config.ServerLogConfigs;
 import org.apache.kafka.server.metrics.KafkaMetricsGroup;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -79,6 +83,7 @@ public final class Registration {
     private final BrokerLifecycleManager lifecycle;
     private final LogDirectories directories;
     private final RegistrationChannel channel;
+    private final DeferredRegistration<BrokerRegistered> marker;
     private final CompletableFuture<Void> caughtUp;
     private final Runnable failureWatch;
     private final KafkaMetricsGroup metrics = new KafkaMetricsGroup("kafka.server", "KafkaServer");
@@ -90,6 +95,7 @@ public final class Registration {
     /** Builds the parts. */
     @Activate
     public Registration(
+            BundleContext context,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
@@ -115,6 +121,8 @@ public final class Registration {
                                 + ServerLogConfigs.LOG_DIR_FAILURE_TIMEOUT_MS_CONFIG + "="
                                 + directoryFailureTimeoutMs()),
                 () -> areCordonedDirectoriesKnown(applied)));
+        this.marker =
+                new DeferredRegistration<>(context, Role.BROKER, BrokerRegistered.class, new BrokerRegistered() {});
         this.caughtUp = lifecycle.initialCatchUpFuture().whenComplete((done, fault) -> registered(fault));
         this.failureWatch = directories.onFailure(
                 directory -> lifecycle.propagateDirectoryFailure(directory, directoryFailureTimeoutMs()));
@@ -209,6 +217,7 @@ public final class Registration {
     @Deactivate
     void stop() {
         isStopping = true;
+        marker.close();
         metrics.removeMetric(STATE_GAUGE);
         failureWatch.run();
         cordonWatch.run();
@@ -227,6 +236,7 @@ public final class Registration {
             isRegistered = true;
             cordonWatch = directories.onCordoned(lifecycle::propagateDirectoryCordoned);
             catchUpWithListeners();
+            marker.publish();
         } else if (!isStopping) {
             faults.refuseStart("broker could not be registered with the controllers in "
                     + KRaftConfigs.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS_CONFIG + "="

@@ -1,5 +1,6 @@
 package io.gregor.replication;
 
+import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.ControllerChannels;
@@ -56,12 +57,16 @@ public final class BrokerReplicas {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ReplicationQuotas quotas;
 
-    /** Subscribes to metadata. The first image creates the partitions. */
+    /**
+     * Subscribes to metadata. The first image creates the partitions. It must follow {@code registered}, so that
+     * neither a partition nor a coordinator resumes a leader epoch of the previous process.
+     */
     @Activate
     public BrokerReplicas(
             BundleContext context,
             @Reference NodeConfig node,
             @Reference NodeFaults faults,
+            @Reference BrokerRegistered registered,
             @Reference Logs logs,
             @Reference(
                             name = "remoteLogs",
