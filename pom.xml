@@ -45,6 +45,9 @@
     <module>bundles/handlers-transactions</module>
     <module>bundles/handlers-admin</module>
     <module>bundles/shell</module>
+    <module>bundles/http</module>
+    <module>bundles/prometheus</module>
+    <module>bundles/console</module>
     <module>bundles/example-echo</module>
     <module>bundles/example-masking</module>
     <module>bundles/example-audit</module>

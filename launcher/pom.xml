@@ -287,6 +287,24 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>http</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>prometheus</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>plugins</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

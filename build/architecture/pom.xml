@@ -163,6 +163,24 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>http</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>prometheus</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>plugins</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -141,6 +141,7 @@
         <include>io.gregor:security-tls</include>
         <include>io.gregor:security-sasl</include>
         <include>io.gregor:quotas</include>
+        <include>io.gregor:http</include>
       </includes>
     </dependencySet>
     <dependencySet>
@@ -193,6 +194,8 @@
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
         <include>io.gregor:shell</include>
+        <include>io.gregor:prometheus</include>
+        <include>io.gregor:console</include>
       </includes>
     </dependencySet>
     <!-- Not started: to be copied to deploy/, and to be read. -->

@@ -15,6 +15,9 @@ final class DistributionBundles {
             "io.gregor.telemetry",
             "io.gregor.cluster",
             "io.gregor.shell",
+            "io.gregor.http",
+            "io.gregor.prometheus",
+            "io.gregor.console",
             "org.apache.felix.gogo.",
             "org.apache.felix.fileinstall");
 

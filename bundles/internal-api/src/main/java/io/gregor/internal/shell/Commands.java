@@ -1,0 +1,22 @@
+package io.gregor.internal.shell;
+
+import java.util.List;
+
+/** Runs shell commands for another bundle, which has checked the user's rights. Shared: any thread. */
+public interface Commands {
+    /**
+     * What a command has printed.
+     *
+     * @param status 0 for success, 1 for a failure, 2 for wrong usage
+     */
+    record Result(int status, String output, String errors) {}
+
+    /**
+     * Runs one command on the calling thread, and blocks until it ends.
+     *
+     * @param user who the journal names as the author of a change
+     * @param source what the journal names as its source, such as {@code console}
+     * @param words the command's name and arguments, which are never interpreted as Gogo syntax
+     */
+    Result run(String user, String source, List<String> words);
+}

@@ -1,0 +1,5 @@
+/** Serves the metrics in the formats of Prometheus. */
+@NullMarked
+package io.gregor.prometheus;
+
+import org.jspecify.annotations.NullMarked;
