@@ -214,6 +214,7 @@ public final class ProduceHandler implements RequestHandler {
                 return;
             }
             try {
+                BatchHeaders.checkLengths(records);
                 ProduceRequest.validateRecords(request.apiVersion(), records);
                 BatchHeaders.checkSnappy(records);
             } catch (CorruptRecordException e) {

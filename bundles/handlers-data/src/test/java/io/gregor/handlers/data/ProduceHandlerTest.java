@@ -133,6 +133,18 @@ class ProduceHandlerTest {
     }
 
     @Test
+    void refusesOnlyTheBatchWhoseLengthOverflows() {
+        MemoryRecords records = records("a");
+        records.buffer().putInt(8, Integer.MAX_VALUE - 5);
+
+        handle(request(9, 1, partition(0, records), partition(0, records("b"))));
+
+        assertThat(partitionResponses())
+                .extracting(PartitionProduceResponse::errorCode)
+                .containsExactly(Errors.CORRUPT_MESSAGE.code(), Errors.NONE.code());
+    }
+
+    @Test
     void respondsWithTheOffsetsInTheOrderOfTheRequest() {
         handle(request(9, 1, partition(5, records("a")), partition(0, records("b"))));
 

@@ -1,6 +1,7 @@
 package io.gregor.handlers.data.internal;
 
 import java.nio.ByteBuffer;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -17,6 +18,19 @@ public final class BatchHeaders {
     private static final int CODEC_BITS = 0x07;
 
     private BatchHeaders() {}
+
+    /** Throws CorruptRecordException for a batch length that would overflow in Kafka's reader of batches. */
+    public static void checkLengths(MemoryRecords records) {
+        ByteBuffer bytes = records.buffer();
+        long position = bytes.position();
+        while (bytes.limit() - position >= LENGTH_END) {
+            int length = bytes.getInt((int) position + LENGTH_OFFSET);
+            if (length > Integer.MAX_VALUE - LENGTH_END) {
+                throw new CorruptRecordException("batch is longer than any request: length=" + length);
+            }
+            position += LENGTH_END + Integer.toUnsignedLong(length);
+        }
+    }
 
     /** Applies {@link SnappyLengths} to the only batch of records that {@code validateRecords} has accepted. */
     public static void checkSnappy(MemoryRecords records) {
