@@ -1,18 +1,29 @@
 package io.gregor.handlers.admin;
 
+import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
-import io.gregor.internal.broker.Forwarding;
+import org.apache.kafka.common.requests.CreatePartitionsRequest;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** CreatePartitions: the controller adds partitions to topics. Immutable. */
-@Component(service = RequestHandler.class)
+@Component
 @ServesApi(api_key = 37, api_brief = true)
-public final class CreatePartitionsHandler extends ForwardedHandler {
+public final class CreatePartitionsHandler implements RequestHandler {
+    private final PartitionRoom room;
+
     @Activate
-    public CreatePartitionsHandler(@Reference Forwarding forwarding) {
-        super(forwarding);
+    public CreatePartitionsHandler(@Reference PartitionRoom room) {
+        this.room = room;
+    }
+
+    @Override
+    public void handle(Request request) {
+        room.forwardIfItFits(
+                request,
+                partitions -> partitions.of(
+                        request.body(CreatePartitionsRequest.class).data()));
     }
 }

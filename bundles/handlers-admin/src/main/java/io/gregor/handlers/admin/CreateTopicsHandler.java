@@ -1,8 +1,9 @@
 package io.gregor.handlers.admin;
 
+import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
-import io.gregor.internal.broker.Forwarding;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -11,11 +12,21 @@ import org.osgi.service.component.annotations.Reference;
  * CreateTopics: the controller creates the topics. The response waits until this broker has applied its part of the
  * change. Immutable.
  */
-@Component(service = RequestHandler.class)
+@Component
 @ServesApi(api_key = 19, api_brief = true)
-public final class CreateTopicsHandler extends ForwardedHandler {
+public final class CreateTopicsHandler implements RequestHandler {
+    private final PartitionRoom room;
+
     @Activate
-    public CreateTopicsHandler(@Reference Forwarding forwarding) {
-        super(forwarding);
+    public CreateTopicsHandler(@Reference PartitionRoom room) {
+        this.room = room;
+    }
+
+    @Override
+    public void handle(Request request) {
+        room.forwardIfItFits(
+                request,
+                partitions ->
+                        partitions.of(request.body(CreateTopicsRequest.class).data()));
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.DirectoryId;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.image.LocalReplicaChanges;
 import org.apache.kafka.image.LocalReplicaChanges.PartitionInfo;
+import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicsDelta;
 import org.apache.kafka.server.common.StopPartition;
 import org.apache.kafka.server.purgatory.DelayedProduce;
@@ -52,6 +54,9 @@ final class LeadershipChanges implements AutoCloseable {
     private final @Nullable RemoteLogNotifier remote;
     private final Object lock = new Object();
 
+    @GuardedBy("lock")
+    private final LogAdmission admission;
+
     LeadershipChanges(
             BrokerContext broker,
             Partitions partitions,
@@ -67,6 +72,7 @@ final class LeadershipChanges implements AutoCloseable {
         this.moves = moves;
         this.fetchers = fetchers;
         this.metrics = metrics;
+        this.admission = new LogAdmission(broker.logs().manager());
         this.remote = broker.remote() == null
                 ? null
                 : new RemoteLogNotifier(broker.remote().manager());
@@ -77,6 +83,7 @@ final class LeadershipChanges implements AutoCloseable {
         LocalReplicaChanges changes = delta.localChanges(broker.id());
         synchronized (lock) {
             delete(changes.deletes(), delta);
+            admission.decide(changes);
             if (!changes.leaders().isEmpty() || !changes.followers().isEmpty()) {
                 OffsetCheckpoints checkpoints = highWatermarks.stored();
                 for (Map.Entry<TopicPartition, PartitionInfo> led :
@@ -101,6 +108,15 @@ final class LeadershipChanges implements AutoCloseable {
                     .flatMap(Set::stream)
                     .toList());
             assignments.compare(changes.directoryIds(), moves);
+        }
+    }
+
+    /** Gives the waiting partitions their logs, as far as there is room. */
+    void admitWaiting(Supplier<MetadataImage> applied) {
+        synchronized (lock) {
+            if (admission.hasRoomAgain()) {
+                apply(admission.repetition(partitions.all(), applied.get()));
+            }
         }
     }
 
@@ -146,7 +162,7 @@ final class LeadershipChanges implements AutoCloseable {
             LocalReplicaChanges changes,
             OffsetCheckpoints checkpoints) {
         Partition partition = findOrCreate(topicPartition, change.topicId());
-        if (partition == null) {
+        if (partition == null || waitsForRoom(partition, change)) {
             return;
         }
         boolean isNew = partition.log() == null;
@@ -165,7 +181,7 @@ final class LeadershipChanges implements AutoCloseable {
             LocalReplicaChanges changes,
             OffsetCheckpoints checkpoints) {
         Partition partition = findOrCreate(topicPartition, change.topicId());
-        if (partition == null) {
+        if (partition == null || waitsForRoom(partition, change)) {
             return;
         }
         boolean isNew = partition.log() == null;
@@ -179,6 +195,15 @@ final class LeadershipChanges implements AutoCloseable {
         } catch (RuntimeException e) {
             failed(partition, change, "follower", e);
         }
+    }
+
+    @GuardedBy("lock")
+    private boolean waitsForRoom(Partition partition, PartitionInfo change) {
+        boolean waits = admission.isWaiting(partition.topicPartition());
+        if (waits) {
+            partition.markFailed(change.partition().leaderEpoch);
+        }
+        return waits;
     }
 
     private static Uuid directory(TopicPartition partition, PartitionInfo change, LocalReplicaChanges changes) {

@@ -83,6 +83,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private static final long DELETE_TIMEOUT_MS = 30_000;
 
     private final BrokerContext broker;
+    private final KRaftMetadataCache metadata;
     private final Partitions partitions;
     private final ReplicaMetrics metrics;
     private final HighWatermarkCheckpoints highWatermarks;
@@ -115,6 +116,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
             Supplier<@Nullable ReplicationQuotas> quotas,
             Supplier<@Nullable ReplicaSelector> selectors,
             Time time) {
+        this.metadata = metadata;
         AbstractKafkaConfig values = node.values();
         Purgatories purgatories = new Purgatories(node.nodeId(), values);
         registerUnused(node, remote, purgatories);
@@ -231,6 +233,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         partitions.all().forEach(isrUpdater::maybeShrinkIsr);
         partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
         followerFetches.dropUnused();
+        changes.admitWaiting(metadata::currentImage);
     }
 
     @Override

@@ -85,6 +85,11 @@ public final class ConnectionQuotas {
         return isOfController ? Math.max(LEAST_OF_CONTROLLER, maxConnections) : maxConnections;
     }
 
+    /** Whether these are the limits of the controller role, whose clients are the cluster's nodes. */
+    public boolean isOfController() {
+        return isOfController;
+    }
+
     /** Whether the limits of addresses do not apply to a connection with these two ends. */
     public boolean isExempt(InetAddress remote, InetAddress local) {
         return isOfController && (remote.isLoopbackAddress() || remote.equals(local));

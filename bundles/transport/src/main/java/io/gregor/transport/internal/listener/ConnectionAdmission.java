@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.listener;
 
+import io.gregor.internal.node.OpenFiles;
 import io.gregor.transport.internal.connection.AcceptedSocket;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.ConnectionRateQuotas;
@@ -39,6 +40,7 @@ final class ConnectionAdmission {
     private final RateLimitedLog failures;
     private final ThrottledSockets throttled = new ThrottledSockets();
     private long pausedUntilNs;
+    private long acceptsUntilFileCount;
     private long blockedSinceNs = OPEN;
 
     /** Any thread calls {@code whenFree} when a connection slot may be free again. */
@@ -134,13 +136,29 @@ final class ConnectionAdmission {
             throttled.add(socket, time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(lateMs));
             return null;
         }
+        if (!hasFileToSpare(isProtected || transport.quotas().isOfController())) {
+            return refuse(to, socket, OpenFiles.shortage());
+        }
         if (!isExempt && !to.quota().tryAddress(address)) {
-            to.quota().releaseSlot();
-            failures.note("max.connections.per.ip is reached", to.listener(), address.getHostAddress());
-            Utils.closeQuietly(socket, "refused socket");
-            return null;
+            return refuse(to, socket, "max.connections.per.ip is reached");
         }
         transport.excess().closeIfOver();
         return new AcceptedSocket(socket, address, to.quota());
+    }
+
+    /** Counting can take long, so each count admits up to half a percent of the limit. */
+    private boolean hasFileToSpare(boolean isForNodes) {
+        if (acceptsUntilFileCount <= 0) {
+            OpenFiles use = isForNodes ? OpenFiles.NODE_CONNECTIONS : OpenFiles.CLIENT_CONNECTIONS;
+            acceptsUntilFileCount = Math.min(use.room(), OpenFiles.limit() / 200 + 1);
+        }
+        return acceptsUntilFileCount-- > 0;
+    }
+
+    private @Nullable AcceptedSocket refuse(AcceptTarget to, SocketChannel socket, String reason) {
+        to.quota().releaseSlot();
+        failures.note(reason, to.listener(), socket.socket().getInetAddress().getHostAddress());
+        Utils.closeQuietly(socket, "refused socket");
+        return null;
     }
 }
