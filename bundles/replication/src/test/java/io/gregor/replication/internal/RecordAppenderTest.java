@@ -68,6 +68,39 @@ class RecordAppenderTest extends ReplicaManagerFixture {
         assertThat(broker.fetch(from(SHARED, 0)).highWatermark).isZero();
     }
 
+    @Test
+    void aProducersSecondBatchDoesNotOvertakeItsFirst() {
+        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 1, "b"))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 2, "c"))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+
+        broker.produce(ALL, ALONE, idempotent(9, 0, "a"));
+        broker.produce(ALL, ALONE, idempotent(9, 1, "b"));
+        broker.produce(ALL, ALONE, idempotent(9, 2, "c"));
+
+        assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aRetriedSecondBatchStillWaitsIfTheFirstHasFailedAgain() {
+        broker.produce(ONE, SHARED, idempotent(9, 1, "b"));
+        broker.log(SHARED).updateConfig(minInSync(2));
+        broker.apply(change(SHARED).setIsr(List.of(1)));
+        assertThat(broker.produceError(ALL, SHARED, idempotent(9, 0, "a"))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+
+        assertThat(broker.produceError(ONE, SHARED, idempotent(9, 1, "b"))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(broker.log(SHARED).logEndOffset()).isZero();
+    }
+
+    @Test
+    void aProducerWhoseStateHasExpiredContinuesWithItsRetry() {
+        broker.produce(ALL, ALONE, idempotent(9, 40, "a"));
+        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 41, "b"))).isNotEqualTo(Errors.NONE);
+
+        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 40, "a"))).isEqualTo(Errors.NONE);
+        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 41, "b"))).isEqualTo(Errors.NONE);
+        assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b");
+    }
+
     private static LogConfig minInSync(int count) {
         return new LogConfig(Map.of("min.insync.replicas", count));
     }

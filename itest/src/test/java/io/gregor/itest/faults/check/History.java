@@ -126,6 +126,8 @@ public final class History {
                             witness == writer ? "acknowledged" : "first seen by " + name(witness),
                             records.firstOffset.get(record),
                             Instant.ofEpochMilli(beginMs + records.firstSeenMs.get(record)));
+        } else if (records.is(record, Records.PROMISED)) {
+            text += ", acknowledged without an offset";
         }
         return text + ")";
     }

@@ -36,6 +36,7 @@ public final class Partition implements TopicPartitionLog {
     private final TopicPartitionOperationKey key;
     private final InSyncReplicas replicas;
     private final PartitionListeners listeners;
+    private final UnknownProducers unknownProducers;
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     /** Guarded by the read-write lock. */
@@ -54,6 +55,7 @@ public final class Partition implements TopicPartitionLog {
         this.topicId = topicId;
         this.key = new TopicPartitionOperationKey(topicPartition);
         this.listeners = new PartitionListeners(topicPartition, () -> leadership.isLocal());
+        this.unknownProducers = new UnknownProducers(broker.time());
         this.replicas = new InSyncReplicas(broker.id(), topicPartition, broker.metadata());
     }
 
@@ -77,6 +79,10 @@ public final class Partition implements TopicPartitionLog {
 
     public InSyncReplicas replicas() {
         return replicas;
+    }
+
+    UnknownProducers unknownProducers() {
+        return unknownProducers;
     }
 
     public Leadership leadership() {

@@ -9,6 +9,7 @@ import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.server.LogAppendResult.LogAppendSummary;
 import org.apache.kafka.server.LogDeleteRecordsResult;
@@ -49,6 +50,10 @@ public final class PartitionAppends {
             UnifiedLog log = partition.leaderLog();
             if (log == null) {
                 throw notLeader(partition);
+            }
+            RecordBatch first = origin == AppendOrigin.CLIENT ? records.firstBatch() : null;
+            if (first != null) {
+                partition.unknownProducers().check(log, first, leadership.leaderEpoch());
             }
             if (requiredAcks == ACKS_ALL) {
                 requireEnoughInSync(partition, log);

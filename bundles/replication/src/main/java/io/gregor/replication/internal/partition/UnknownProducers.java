@@ -1,0 +1,70 @@
+package io.gregor.replication.internal.partition;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+
+/**
+ * Keeps a producer's second batch from overtaking its first one, which has failed or gone to the previous leader. The
+ * log accepts any sequence from a producer that it does not know, because its state may have expired. The first batch
+ * could then never be stored, and librdkafka would report it as delivered.
+ *
+ * <p>A client retries in order. So a batch that does not begin at 0 is refused with a retriable error, and passes when
+ * it comes again without a lower one having come. Shared: any thread.
+ */
+final class UnknownProducers {
+    /** Beyond this, the log alone decides. */
+    private static final int MAX_PRODUCERS = 1_000;
+
+    private static final long KEEP_MS = Duration.ofMinutes(5).toMillis();
+
+    private final Time time;
+
+    @GuardedBy("this")
+    private final Map<Producer, Lowest> refused = new HashMap<>();
+
+    private record Producer(long id, short epoch, int leaderEpoch) {}
+
+    private record Lowest(int sequence, long sinceMs) {}
+
+    UnknownProducers(Time time) {
+        this.time = time;
+    }
+
+    /** Throws if an earlier batch of the producer may still come. */
+    void check(UnifiedLog log, RecordBatch batch, int leaderEpoch) {
+        int sequence = batch.baseSequence();
+        if (!batch.hasProducerId() || sequence < 0 || (sequence > 0 && isKnown(log, batch.producerId()))) {
+            return;
+        }
+        if (!admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
+            throw new NotEnoughReplicasException("producerId=" + batch.producerId() + " is new to partition="
+                    + log.topicPartition() + " but begins at sequence=" + sequence + "; retry in order");
+        }
+    }
+
+    /** The first look-up is without the log's lock, and can miss an entry while another producer is added. */
+    private static boolean isKnown(UnifiedLog log, long producerId) {
+        return log.producerStateManager().lastEntry(producerId).isPresent()
+                || log.activeProducersWithLastSequence().containsKey(producerId);
+    }
+
+    private synchronized boolean admits(Producer producer, int sequence) {
+        long nowMs = time.hiResClockMs();
+        refused.values().removeIf(lowest -> nowMs - lowest.sinceMs() > KEEP_MS);
+        Lowest lowest = refused.get(producer);
+        if (lowest == null && (sequence == 0 || refused.size() >= MAX_PRODUCERS)) {
+            return true;
+        }
+        if (lowest == null || sequence < lowest.sequence()) {
+            refused.put(producer, new Lowest(sequence, nowMs));
+            return sequence == 0;
+        }
+        return sequence == lowest.sequence();
+    }
+}
