@@ -93,12 +93,17 @@ class RecordAppenderTest extends ReplicaManagerFixture {
 
     @Test
     void aProducerWhoseStateHasExpiredContinuesWithItsRetry() {
-        broker.produce(ALL, ALONE, idempotent(9, 40, "a"));
-        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 41, "b"))).isNotEqualTo(Errors.NONE);
+        for (int first : List.of(40, 42)) {
+            broker.log(ALONE).removeExpiredProducers(Long.MAX_VALUE);
+            broker.produce(ALL, ALONE, idempotent(9, first, "a"));
+            assertThat(broker.produceError(ALL, ALONE, idempotent(9, first + 1, "b")))
+                    .isNotEqualTo(Errors.NONE);
 
-        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 40, "a"))).isEqualTo(Errors.NONE);
-        assertThat(broker.produceError(ALL, ALONE, idempotent(9, 41, "b"))).isEqualTo(Errors.NONE);
-        assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b");
+            broker.produce(ALL, ALONE, idempotent(9, first, "a"));
+            broker.produce(ALL, ALONE, idempotent(9, first + 1, "b"));
+        }
+
+        assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b", "a", "b");
     }
 
     private static LogConfig minInSync(int count) {

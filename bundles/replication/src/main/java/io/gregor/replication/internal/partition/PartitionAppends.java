@@ -52,14 +52,16 @@ public final class PartitionAppends {
                 throw notLeader(partition);
             }
             RecordBatch first = origin == AppendOrigin.CLIENT ? records.firstBatch() : null;
-            if (first != null) {
-                partition.unknownProducers().check(log, first, leadership.leaderEpoch());
-            }
+            boolean isNewProducer =
+                    first != null && partition.unknownProducers().check(log, first, leadership.leaderEpoch());
             if (requiredAcks == ACKS_ALL) {
                 requireEnoughInSync(partition, log);
             }
             LogAppendInfo appended =
                     log.appendAsLeader(records, leadership.leaderEpoch(), origin, local, guard, transactionVersion);
+            if (first != null && isNewProducer) {
+                partition.unknownProducers().forget(first.producerId());
+            }
             boolean advanced = advanceHighWatermark(partition, log);
             return new LogAppendSummary(
                     appended.firstOffset(),

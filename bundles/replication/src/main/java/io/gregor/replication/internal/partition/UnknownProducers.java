@@ -36,16 +36,26 @@ final class UnknownProducers {
         this.time = time;
     }
 
-    /** Throws if an earlier batch of the producer may still come. */
-    void check(UnifiedLog log, RecordBatch batch, int leaderEpoch) {
+    /**
+     * Throws if an earlier batch of the producer may still come.
+     *
+     * @return whether the producer may be new; the caller must then {@link #forget} it after the append
+     */
+    boolean check(UnifiedLog log, RecordBatch batch, int leaderEpoch) {
         int sequence = batch.baseSequence();
         if (!batch.hasProducerId() || sequence < 0 || (sequence > 0 && isKnown(log, batch.producerId()))) {
-            return;
+            return false;
         }
         if (!admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
             throw new NotEnoughReplicasException("producerId=" + batch.producerId() + " is new to partition="
                     + log.topicPartition() + " but begins at sequence=" + sequence + "; retry in order");
         }
+        return true;
+    }
+
+    /** The log knows the producer now. */
+    synchronized void forget(long producerId) {
+        refused.keySet().removeIf(producer -> producer.id() == producerId);
     }
 
     /** The first look-up is without the log's lock, and can miss an entry while another producer is added. */
