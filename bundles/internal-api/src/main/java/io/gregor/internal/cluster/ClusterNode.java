@@ -10,6 +10,7 @@ import java.util.Set;
  * @param roles one or both
  * @param isLocal whether it is this node
  * @param isGregor whether it takes calls; see {@link GregorNodes}
- * @param isFenced whether it is a fenced broker; the metadata does not tell whether a controller runs
+ * @param isFenced whether it is a fenced broker, or this broker before its registration is known; the metadata does
+ *     not tell whether a controller runs
  */
 public record ClusterNode(int id, Set<Role> roles, boolean isLocal, boolean isGregor, boolean isFenced) {}

@@ -62,7 +62,8 @@ public record Members(ClusterImage cluster, NodeConfig config) {
         BrokerRegistration broker = cluster.broker(id);
         boolean isFenced = broker != null && broker.fenced();
         if (id == config.nodeId()) {
-            return new ClusterNode(id, config.roles(), true, true, isFenced);
+            boolean isStarting = broker == null && config.roles().contains(Role.BROKER);
+            return new ClusterNode(id, config.roles(), true, true, isFenced || isStarting);
         }
         ControllerRegistration controller = cluster.controllers().get(id);
         Set<Role> roles = EnumSet.noneOf(Role.class);

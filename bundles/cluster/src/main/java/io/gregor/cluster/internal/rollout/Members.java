@@ -26,6 +26,11 @@ record Members(int steerer, List<Integer> ids, Set<Integer> brokers, Map<Integer
             throw new IllegalArgumentException(
                     "node " + local.id() + " is only a controller and cannot call brokers; run this on a broker");
         }
+        if (local.isFenced()) {
+            throw new IllegalArgumentException(
+                    "node " + local.id()
+                            + " is fenced or still starts, and may not know all nodes; wait for it, or run this on another broker");
+        }
         List<Integer> others = all.stream()
                 .filter(node -> !node.isLocal())
                 .map(ClusterNode::id)

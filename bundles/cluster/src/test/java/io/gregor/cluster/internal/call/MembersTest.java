@@ -46,11 +46,11 @@ class MembersTest {
                     controller(7, Map.of())));
 
     @Test
-    void listsEachNodeOnceAndThisOneBeforeItIsRegistered() {
+    void listsEachNodeOnceAndThisOneAsFencedBeforeItIsRegistered() {
         assertThat(seenBy(Role.BROKER).nodes())
                 .hasSize(7)
                 .containsSubsequence(
-                        new ClusterNode(1, Set.of(Role.BROKER), true, true, false),
+                        new ClusterNode(1, Set.of(Role.BROKER), true, true, true),
                         new ClusterNode(3, Set.of(Role.BROKER), false, false, false),
                         new ClusterNode(5, Set.of(Role.values()), false, true, true));
         assertThat(GregorNodes.otherBrokers(cluster)).containsExactly(3);
