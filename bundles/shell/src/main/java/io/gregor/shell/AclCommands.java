@@ -6,7 +6,8 @@ import io.gregor.shell.internal.AclCheck;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +41,7 @@ public final class AclCommands {
 
     @Descriptor("the ACLs that this node applies")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = new ArrayList<>();
         List<AclBinding> acls = new ArrayList<>();
         List<String> words = LIST.read(typed).from(0);
@@ -62,7 +63,7 @@ public final class AclCommands {
                 acl.entry().host(),
                 acl.entry().operation(),
                 acl.entry().permissionType()));
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 
     /** Checks whether a principal may perform an operation. */
@@ -73,7 +74,7 @@ public final class AclCommands {
         "RESOURCE: topic:NAME, group:NAME, transactional_id:NAME, delegation_token:NAME, user:NAME or cluster",
         "[--host ADDRESS]: the client's address, default 127.0.0.1"
     })
-    public String test(CommandSession session, String... typed) {
+    public Details test(CommandSession session, String... typed) {
         ParsedArguments words = TEST.read(typed);
         Authorizer authorizer = authorizer();
         AclCheck check = AclCheck.of(

@@ -4,9 +4,11 @@ import io.gregor.internal.security.CertificateRow;
 import io.gregor.internal.security.Certificates;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
-import io.gregor.shell.internal.DurationText;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.DurationText;
+import io.gregor.shell.internal.output.Table;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +34,7 @@ public final class CertificateCommands {
 
     @Descriptor("the listeners' certificates with expiry, source, and any problem with reloading them")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         Table table = new Table(
                 "LISTENER",
@@ -41,16 +43,16 @@ public final class CertificateCommands {
                 "SUBJECT",
                 "ISSUER",
                 "SERIAL",
-                "UNTIL",
-                "LEFT",
+                "UNTIL=untilMs",
+                "LEFT=leftMs",
                 "SOURCE",
-                "READ",
+                "READ=readMs",
                 "PROBLEM");
         long nowMs = System.currentTimeMillis();
         for (Certificates some : all) {
             some.rows().forEach(row -> add(table, row, nowMs));
         }
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 
     private static void add(Table table, CertificateRow row, long nowMs) {
@@ -62,16 +64,16 @@ public final class CertificateCommands {
                 row.subject(),
                 row.issuer(),
                 row.serial(),
-                Instant.ofEpochMilli(row.notAfterMs()),
-                leftMs < 0 ? "expired" : DurationText.text(leftMs),
+                new Cell(Instant.ofEpochMilli(row.notAfterMs()).toString(), row.notAfterMs()),
+                leftMs < 0 ? new Cell("expired", leftMs) : Cell.duration(leftMs),
                 row.source(),
-                DurationText.text(Math.max(0, nowMs - row.readMs())) + " ago",
-                row.problem().isEmpty() ? "-" : row.problem());
+                new Cell(DurationText.text(Math.max(0, nowMs - row.readMs())) + " ago", row.readMs()),
+                Cell.orNone(row.problem()));
     }
 
     @Descriptor("reloads a listener's key store and trust store; keeps the previous ones if that fails")
     @Arguments("LISTENER: its name in certificate:list")
-    public String reload(CommandSession session, String... typed) {
+    public Details reload(CommandSession session, String... typed) {
         String listener = RELOAD.read(typed).word(0).toUpperCase(Locale.ROOT);
         Certificates its = all.stream()
                 .filter(some ->
@@ -79,6 +81,6 @@ public final class CertificateCommands {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no listener=" + listener + " with certificates, certificate:list shows those that have some"));
-        return its.reload(listener, Caller.of(session).user());
+        return Details.message(its.reload(listener, Caller.of(session).user()));
     }
 }

@@ -5,8 +5,9 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.JournalText;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
 import io.gregor.shell.internal.cluster.ClusterJournalText;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
@@ -44,7 +45,7 @@ public final class ChangeCommands {
 
     @Descriptor("changes of settings and plugins on all nodes, newest first: who, when, source, result")
     @Arguments({Table.FILTERS, "[--local]: only the journal of this node"})
-    public String list(String... typed) {
+    public Table list(String... typed) {
         ParsedArguments words = LIST.read(typed);
         ClusterView view = cluster;
         return view == null || view.isAlone() || words.has("--local")
@@ -54,7 +55,7 @@ public final class ChangeCommands {
 
     @Descriptor("one change, with the stored values, or the plugin's versions, before and after")
     @Arguments("CHANGE: its number in change:list; 7@2 is change 7 of node 2")
-    public String show(CommandSession session, String... typed) {
+    public Details show(CommandSession session, String... typed) {
         ParsedArguments words = SHOW.read(typed);
         Matcher ofNode = OF_NODE.matcher(words.word(0));
         if (ofNode.matches()) {
@@ -70,7 +71,7 @@ public final class ChangeCommands {
         "[CHANGE]: its number in change:list; default: the last change of settings that is in effect",
         "[--dry-run]: validates the change without applying it"
     })
-    public String undo(CommandSession session, String... typed) {
+    public Details undo(CommandSession session, String... typed) {
         ParsedArguments words = UNDO.read(typed);
         Matcher ofNode = OF_NODE.matcher(words.find(0).orElse(""));
         if (ofNode.matches()) {

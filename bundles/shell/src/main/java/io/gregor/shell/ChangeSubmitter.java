@@ -11,6 +11,9 @@ import io.gregor.shell.internal.ChangeProgress;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.JournalText;
+import io.gregor.shell.internal.Preview;
+import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.output.Details;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +28,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * Submits the edits of commands to {@code LiveConfig}. Waits until they are in effect and their follow-up work has
- * ended, then returns the result as text. Shared: any thread.
+ * ended, then returns the result. Shared: any thread.
  */
 @Component(service = ChangeSubmitter.class)
 public final class ChangeSubmitter {
@@ -70,21 +73,21 @@ public final class ChangeSubmitter {
      * @return the changed values and the report of the follow-up work
      * @throws IllegalArgumentException if it is refused, with the reason
      */
-    String apply(CommandSession session, ConfigEdit edit, boolean isDryRun) {
+    Details apply(CommandSession session, ConfigEdit edit, boolean isDryRun) {
         if (edit.isEmpty()) {
-            return "nothing to change, the values are already in effect";
+            return ChangeProgress.unchanged(isDryRun);
         }
-        String preview = edit.preview();
+        Preview preview = edit.preview();
         CompletableFuture<Outcome> change = live().change(edit.proposal(Caller.of(session), isDryRun));
         return changeProgress(session).until(change, isDryRun, number -> preview);
     }
 
     /** Undoes a change; -1 means the last one. */
-    String undo(CommandSession session, long number, boolean isDryRun) {
+    Details undo(CommandSession session, long number, boolean isDryRun) {
         LiveConfig config = live();
         Caller caller = Caller.of(session);
-        String reversed = isDryRun ? new JournalText(journal()).reversed(number) : "";
-        CompletableFuture<Outcome> change = config.undo(number, caller.user(), "shell", isDryRun);
+        Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
+        CompletableFuture<Outcome> change = config.undo(number, caller.user(), caller.source(), isDryRun);
         return changeProgress(session).until(change, isDryRun, made -> isDryRun ? reversed : changed(made));
     }
 
@@ -93,12 +96,12 @@ public final class ChangeSubmitter {
         return live().journal();
     }
 
-    private String changed(long number) {
+    private Preview changed(long number) {
         return new JournalText(journal()).values(number);
     }
 
     private ChangeProgress changeProgress(CommandSession session) {
-        return new ChangeProgress(session.getConsole(), this::draining, PROGRESS);
+        return new ChangeProgress(ProgressWaiter.console(session), this::draining, PROGRESS);
     }
 
     private String draining() {

@@ -9,6 +9,8 @@ import io.gregor.shell.internal.ConfigText;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Output;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.osgi.service.component.annotations.Activate;
@@ -49,7 +51,7 @@ public final class ConfigCommands {
         "[--cluster]: changes the cluster default instead of this node's value",
         "[--dry-run]: validates the change without applying it"
     })
-    public String set(CommandSession session, String... typed) {
+    public Details set(CommandSession session, String... typed) {
         ParsedArguments words = SET.read(typed);
         ConfigEdit edit = new ConfigEdit(changes.current(), scope(words));
         words.pairs(words.from(0)).forEach(edit::set);
@@ -62,7 +64,7 @@ public final class ConfigCommands {
         "[--cluster]: changes the cluster default instead of this node's value",
         "[--dry-run]: validates the change without applying it"
     })
-    public String unset(CommandSession session, String... typed) {
+    public Details unset(CommandSession session, String... typed) {
         ParsedArguments words = UNSET.read(typed);
         Scope scope = scope(words);
         CurrentSettings current = changes.current();
@@ -80,7 +82,7 @@ public final class ConfigCommands {
 
     @Descriptor("keys that are set: the value in effect, where it comes from, what is not applied and why")
     @Arguments("[KEY]: one key with its value in each layer, or a substring of key names, including unset keys")
-    public String show(CommandSession session, String... typed) {
+    public Output show(CommandSession session, String... typed) {
         ParsedArguments words = SHOW.read(typed);
         LiveConfig live = changes.live();
         ConfigText text = new ConfigText(
@@ -98,7 +100,7 @@ public final class ConfigCommands {
         RolloutCommands.ALLOW_IDLE,
         RolloutCommands.DRY_RUN
     })
-    public String rollout(CommandSession session, String... typed) {
+    public Details rollout(CommandSession session, String... typed) {
         ParsedArguments words = ROLLOUT.read(typed);
         return rollouts.run(session, RolloutKind.SETTINGS, words.pairs(words.from(0)), words, true);
     }

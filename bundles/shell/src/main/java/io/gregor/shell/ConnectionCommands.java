@@ -1,19 +1,26 @@
 package io.gregor.shell;
 
+import io.gregor.internal.quota.QuotaView;
+import io.gregor.internal.quota.QuotaView.ThrottledRow;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.DurationText;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.DurationText;
+import io.gregor.shell.internal.output.Row;
+import io.gregor.shell.internal.output.Table;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -35,9 +42,12 @@ public final class ConnectionCommands {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<ConnectionControl> controls = List.of();
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Map.Entry<Map<String, Object>, QuotaView>> quotas = List.of();
+
     @Descriptor("connections with client, mute state, last API, bytes; those that fit all filters")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         Table table = new Table(
                 "ROLE",
@@ -48,26 +58,48 @@ public final class ConnectionCommands {
                 "PRINCIPAL",
                 "STATE",
                 "LAST-API",
-                "IN",
-                "OUT",
-                "AGE",
-                "IDLE");
-        ByRole.sorted(transports).forEach((role, transport) -> transport
-                .connections()
-                .forEach(row -> table.add(
+                "IN=bytesIn",
+                "OUT=bytesOut",
+                "AGE=ageMs",
+                "IDLE=idleMs");
+        ByRole.sorted(transports).forEach((role, transport) -> {
+            QuotaView view = ByRole.sorted(quotas).get(role);
+            List<ThrottledRow> throttled = view == null ? List.of() : view.throttled();
+            transport.connections().forEach(row -> add(table, role, row).with("throttledBy", quota(row, throttled)));
+        });
+        return table.matching(filters);
+    }
+
+    private static Row add(Table table, String role, ConnectionRow row) {
+        String[] software = row.client().split(" ", 2);
+        return table.add(
                         role,
                         row.listener(),
                         row.processor(),
                         row.id(),
-                        row.client(),
+                        Cell.orBlank(row.client()),
                         row.principal(),
-                        state(row),
-                        row.lastApiKey() < 0 ? "-" : ApiName.of(row.lastApiKey(), "api=" + row.lastApiKey()),
+                        new Cell(state(row), row.muteState()),
+                        row.lastApiKey() < 0 ? null : ApiName.of(row.lastApiKey(), "api=" + row.lastApiKey()),
                         row.bytesIn(),
                         row.bytesOut(),
-                        DurationText.text(row.ageMs()),
-                        DurationText.text(row.idleMs()))));
-        return table.matching(filters).draw();
+                        Cell.duration(row.ageMs()),
+                        Cell.duration(row.idleMs()))
+                .with("clientSoftware", Cell.orNone(software[0]))
+                .with("clientVersion", software.length < 2 ? null : software[1])
+                .with("throttledMs", row.throttledMs());
+    }
+
+    /** Quotas know users, not connections. Of a user's throttles, the one that ends with the connection's is its own. */
+    private static @Nullable String quota(ConnectionRow row, List<ThrottledRow> throttled) {
+        if (row.throttledMs() == 0) {
+            return null;
+        }
+        return throttled.stream()
+                .filter(one -> row.principal().endsWith(":" + one.user()))
+                .min(Comparator.comparingLong(one -> Math.abs(one.remainingMs() - row.throttledMs())))
+                .map(one -> QuotaCommands.key(one.type()))
+                .orElse(null);
     }
 
     /** Returns the mute state, with the remaining throttle time if the connection is throttled. */
@@ -79,14 +111,14 @@ public final class ConnectionCommands {
 
     @Descriptor("closes a connection at once; its request in flight gets no response")
     @Arguments({"CONNECTION: its id in connection:list", "[--dry-run]: only checks that it exists"})
-    public String kill(CommandSession session, String... typed) {
+    public Details kill(CommandSession session, String... typed) {
         ParsedArguments words = KILL.read(typed);
         String id = words.word(0);
         if (words.has("--dry-run") && isThere(id)) {
-            return "connection=" + id + " would be closed";
+            return Details.message("connection=" + id + " would be closed");
         }
         if (!words.has("--dry-run") && controls.stream().anyMatch(control -> control.kill(id))) {
-            return "connection=" + id + " closed";
+            return Details.message("connection=" + id + " closed");
         }
         throw new IllegalArgumentException("no connection=" + id + ", connection:list shows their ids");
     }

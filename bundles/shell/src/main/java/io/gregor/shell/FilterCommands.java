@@ -6,12 +6,13 @@ import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.osgi.service.component.annotations.Component;
@@ -36,7 +37,7 @@ public final class FilterCommands {
 
     @Descriptor("filters in request order, with their scope, state, calls and faults")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         Table table = new Table(
                 "ROLE",
@@ -68,13 +69,13 @@ public final class FilterCommands {
                         row.faults(),
                         Math.round(row.meanNs() / NS_PER_US),
                         row.calls() == 0 ? 0 : row.allocatedBytes() / row.calls(),
-                        row.reason())));
-        return table.matching(filters).draw();
+                        Cell.orBlank(row.reason()))));
+        return table.matching(filters);
     }
 
     @Descriptor("enables a disabled filter again and clears its faults")
     @Arguments("NAME: the filter, as in filter:list; a filter with invalid properties stays disabled")
-    public String reset(CommandSession session, String... typed) {
+    public Details reset(CommandSession session, String... typed) {
         String name = RESET.read(typed).word(0);
         List<String> done = new ArrayList<>();
         List<String> known = new ArrayList<>();
@@ -88,7 +89,7 @@ public final class FilterCommands {
                     .forEach(known::add);
         });
         if (!done.isEmpty()) {
-            return String.join("\n", done);
+            return Details.message(String.join("\n", done));
         }
         throw new IllegalArgumentException(
                 known.isEmpty()
@@ -100,13 +101,12 @@ public final class FilterCommands {
         return row.reason().isEmpty() ? "" : " reason: " + row.reason();
     }
 
-    private static String apis(FilterRow row) {
-        return row.keys().stream()
-                .map(key -> ApiName.of(key, Objects.toString(key)))
-                .collect(Collectors.joining(","));
+    private static Cell apis(FilterRow row) {
+        List<String> names = row.keys().stream().map(key -> ApiName.of(key, Objects.toString(key))).toList();
+        return new Cell(String.join(",", names), names);
     }
 
-    private static String some(List<String> names) {
-        return names.isEmpty() ? ALL : String.join(",", names);
+    private static Cell some(List<String> names) {
+        return new Cell(names.isEmpty() ? ALL : String.join(",", names), names);
     }
 }

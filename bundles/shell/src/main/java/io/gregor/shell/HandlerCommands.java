@@ -6,10 +6,10 @@ import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -22,14 +22,13 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @ShellScope(scope = "handler", function = "list", example = "handler:list api~Topics")
 public final class HandlerCommands {
     private static final Syntax LIST = Syntax.of(HandlerCommands.class, "handler", "list");
-    private static final String NONE = "-";
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
     @Descriptor("API keys: versions, handler, its bundle, handlers behind it and on trial, filters, requests")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         Table table = new Table(
                 "ROLE",
@@ -49,24 +48,18 @@ public final class HandlerCommands {
                         row.apiKey(),
                         ApiName.of(row.apiKey(), row.name()),
                         row.minVersion() + "-" + row.maxVersion(),
-                        row.handler().isEmpty() ? NONE : shortName(row.handler()),
-                        row.bundle().isEmpty() ? NONE : row.bundle(),
+                        row.handler().isEmpty() ? null : shortName(row.handler()),
+                        Cell.orNone(row.bundle()),
                         row.others(),
                         trial(row.trial()),
-                        filters(row.filters()),
+                        Cell.list(row.filters().stream().map(HandlerCommands::shortName).toList()),
                         row.requests(),
                         row.waiting())));
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 
-    private static String trial(@Nullable TrialRow trial) {
-        return trial == null ? NONE : trial.sharePercent() + "% " + shortName(trial.handler()) + " " + trial.bundle();
-    }
-
-    private static String filters(List<String> names) {
-        return names.isEmpty()
-                ? NONE
-                : names.stream().map(HandlerCommands::shortName).collect(Collectors.joining(","));
+    private static @Nullable String trial(@Nullable TrialRow trial) {
+        return trial == null ? null : trial.sharePercent() + "% " + shortName(trial.handler()) + " " + trial.bundle();
     }
 
     private static String shortName(String component) {

@@ -5,6 +5,7 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.output.Details;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.server.config.ServerConfigs;
@@ -31,7 +32,7 @@ public final class HandlerThreadCommands {
         "N: from half the current number (rounded down) to double",
         "[--dry-run]: validates the change without applying it"
     })
-    public String threads(CommandSession session, String... typed) {
+    public Details threads(CommandSession session, String... typed) {
         ParsedArguments words = THREADS.read(typed);
         ConfigEdit edit = new ConfigEdit(changes.current(), Scope.NODE)
                 .want(ServerConfigs.NUM_IO_THREADS_CONFIG, String.valueOf(words.positive(0)));

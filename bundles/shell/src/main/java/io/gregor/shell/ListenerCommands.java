@@ -8,7 +8,8 @@ import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class ListenerCommands {
     }
 
     @Descriptor("listeners with address, state, number of processors and connections")
-    public String list() {
+    public Table list() {
         Table table = new Table("ROLE", "LISTENER", "PROTOCOL", "ADDRESS", "STATE", "PROCESSORS", "CONNECTIONS");
         ByRole.sorted(transports).forEach((role, transport) -> transport
                 .listeners()
@@ -59,8 +60,8 @@ public final class ListenerCommands {
                         new Address(row.host(), row.port()),
                         row.state(),
                         row.processors(),
-                        row.connections())));
-        return table.draw();
+                        row.connections()).with("host", row.host()).with("port", row.port())));
+        return table;
     }
 
     @Descriptor("adds a listener: binds it, advertises it, and accepts connections")
@@ -73,7 +74,7 @@ public final class ListenerCommands {
         "[--controller]: adds a controller listener and appends its name to controller.listener.names",
         "[--dry-run]: validates the change and tests the port without applying it"
     })
-    public String add(CommandSession session, String... typed) {
+    public Details add(CommandSession session, String... typed) {
         ParsedArguments words = ADD.read(typed);
         ListenerEdit listener = new ListenerEdit(changes.current(), words.word(0));
         Optional<String> protocol = words.value("--protocol");
@@ -90,7 +91,7 @@ public final class ListenerCommands {
         "NAME: the listener; its own dynamic settings are deleted too",
         "[--dry-run]: validates the change without applying it"
     })
-    public String remove(CommandSession session, String... typed) {
+    public Details remove(CommandSession session, String... typed) {
         ParsedArguments words = REMOVE.read(typed);
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
         return changes.apply(session, edit.remove(), words.has("--dry-run"));
@@ -102,7 +103,7 @@ public final class ListenerCommands {
         "KEY=VALUE...: address=HOST:PORT, advertised=HOST:PORT, protocol=P, or a setting of its own",
         "[--dry-run]: validates the change without applying it"
     })
-    public String set(CommandSession session, String... typed) {
+    public Details set(CommandSession session, String... typed) {
         ParsedArguments words = SET.read(typed);
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
         return changes.apply(session, edit.change(words.pairs(words.from(1))), words.has("--dry-run"));

@@ -4,7 +4,9 @@ import io.gregor.internal.node.LogLevels;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -33,7 +35,7 @@ public final class LogCommands {
         "[LEVEL]: TRACE, DEBUG, INFO, WARN, ERROR or FATAL, or unset for its parent's",
         "[--dry-run]: shows what would change, changes nothing"
     })
-    public String level(CommandSession session, String... typed) {
+    public Output level(CommandSession session, String... typed) {
         ParsedArguments words = LEVEL.read(typed);
         LogLevels present = levels;
         if (present == null) {
@@ -41,14 +43,14 @@ public final class LogCommands {
                     + " when node:show answers");
         }
         return words.find(1).isPresent()
-                ? change(present, words.word(0), words.word(1).toUpperCase(Locale.ROOT), words.has("--dry-run"))
+                ? Details.message(change(present, words.word(0), words.word(1).toUpperCase(Locale.ROOT), words.has("--dry-run")))
                 : shown(present, words.find(0).map(List::of).orElse(List.of()));
     }
 
-    private static String shown(LogLevels levels, List<String> filters) {
+    private static Table shown(LogLevels levels, List<String> filters) {
         Table table = new Table("LOGGER", "LEVEL");
-        new TreeMap<>(levels.levels()).forEach(table::add);
-        return table.matching(filters).draw();
+        new TreeMap<>(levels.levels()).forEach((logger, level) -> table.add(logger, level));
+        return table.matching(filters);
     }
 
     private static String change(LogLevels levels, String logger, String level, boolean isDryRun) {

@@ -3,7 +3,7 @@ package io.gregor.shell;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.Uuid;
@@ -24,7 +24,7 @@ public final class LogDirCommands {
 
     @Descriptor("log directories of the broker: id, state, partitions, bytes, and how many partitions move into them")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         LogDirectories present = directories;
         if (present == null) {
@@ -35,11 +35,11 @@ public final class LogDirCommands {
         present.rows()
                 .forEach(row -> table.add(
                         row.path(),
-                        row.id().map(Uuid::toString).orElse("-"),
+                        row.id().map(Uuid::toString).orElse(null),
                         row.state(),
                         row.partitions(),
                         row.bytes(),
                         row.futures()));
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 }

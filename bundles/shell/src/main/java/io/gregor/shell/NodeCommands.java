@@ -7,15 +7,17 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.DurationText;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
 import io.gregor.shell.internal.cluster.NodeText;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
@@ -37,6 +39,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
         example = {"node:show", "node:list roles~broker"})
 public final class NodeCommands {
     private static final Syntax LIST = Syntax.of(NodeCommands.class, "node", "list");
+    private static final int LABEL_WIDTH = 16;
+    private static final Cell NO_RAFT = new Cell("unknown: no Raft client", null);
 
     private final NodeConfig config;
     private final NodeIdentity identity;
@@ -64,25 +68,31 @@ public final class NodeCommands {
     }
 
     @Descriptor("this node: ids, roles, quorum leader, directories, process")
-    public String show() {
+    public Details show() {
         RuntimeMXBean process = ManagementFactory.getRuntimeMXBean();
-        StringBuilder out = new StringBuilder();
-        line(out, "node id", identity.nodeId());
-        line(out, "cluster id", identity.clusterId());
-        line(out, "roles", roles());
-        line(out, "quorum leader", leader());
-        line(out, "home", config.home());
-        line(out, "log dirs", config.logDirs().stream().map(Path::toString).collect(Collectors.joining(", ")));
-        line(out, "metadata log dir", config.metadataLogDir());
-        line(out, "up", DurationText.text(process.getUptime()));
-        line(out, "process", process.getPid() + ", Java " + process.getSpecVersion());
-        line(out, "version", version);
-        return out.toString().stripTrailing();
+        RaftManager<?> manager = raft;
+        Optional<LeaderAndEpoch> quorum = Optional.ofNullable(manager).map(one -> one.client().leaderAndEpoch());
+        List<String> logDirs = config.logDirs().stream().map(Path::toString).toList();
+        return new Details(LABEL_WIDTH)
+                .add("node id", "nodeId", identity.nodeId())
+                .add("cluster id", "clusterId", identity.clusterId())
+                .add("roles", "roles", roles())
+                .with("readyRoles", ByRole.sorted(ready).keySet())
+                .add("quorum leader", "quorumLeader", quorum.map(NodeCommands::leader).orElse(NO_RAFT))
+                .with("quorumEpoch", quorum.map(LeaderAndEpoch::epoch).orElse(null))
+                .add("home", "home", config.home())
+                .add("log dirs", "logDirs", new Cell(String.join(", ", logDirs), logDirs))
+                .add("metadata log dir", "metadataLogDir", config.metadataLogDir())
+                .add("up", "upMs", Cell.duration(process.getUptime()))
+                .line("process", process.getPid() + ", Java " + process.getSpecVersion())
+                .with("pid", process.getPid())
+                .with("javaVersion", process.getSpecVersion())
+                .add("version", "version", version);
     }
 
     @Descriptor("the nodes of the cluster: roles, software, version, state")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         RaftManager<?> manager = raft;
         OptionalInt active = manager == null
@@ -99,27 +109,17 @@ public final class NodeCommands {
         return view;
     }
 
-    private String roles() {
+    private Cell roles() {
         Map<String, ListenersOpen> byRole = ByRole.sorted(ready);
-        return config.roles().stream()
-                .map(Role::property)
-                .sorted()
+        List<String> roles = config.roles().stream().map(Role::property).sorted().toList();
+        String text = roles.stream()
                 .map(role -> role + (byRole.containsKey(role) ? " (ready)" : " (not ready)"))
                 .collect(Collectors.joining(", "));
+        return new Cell(text, roles);
     }
 
-    private String leader() {
-        RaftManager<?> manager = raft;
-        if (manager == null) {
-            return "unknown: no Raft client";
-        }
-        LeaderAndEpoch leader = manager.client().leaderAndEpoch();
-        return leader.leaderId().isPresent()
-                ? leader.leaderId().getAsInt() + " (epoch " + leader.epoch() + ")"
-                : "none (epoch " + leader.epoch() + ")";
-    }
-
-    private static void line(StringBuilder out, String name, Object value) {
-        out.append(String.format("%-16s  %s%n", name, value));
+    private static Cell leader(LeaderAndEpoch quorum) {
+        Integer id = quorum.leaderId().isPresent() ? quorum.leaderId().getAsInt() : null;
+        return new Cell((id == null ? "none" : id) + " (epoch " + quorum.epoch() + ")", id);
     }
 }

@@ -12,8 +12,9 @@ import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.PluginText;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
 import io.gregor.shell.internal.TrialTerms;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,14 +68,14 @@ public final class PluginCommands {
 
     @Descriptor("plugins with version, state, requests, errors, time, memory; the reason if one is unusable")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         return text().list(filters);
     }
 
     @Descriptor("a plugin: its services, its metrics by role, and the state of its trial")
     @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
-    public String show(CommandSession session, String... words) {
+    public Details show(CommandSession session, String... words) {
         return text().details(SHOW.read(words).word(0));
     }
 
@@ -86,7 +87,7 @@ public final class PluginCommands {
         "[--max-errors N%]: how far its error rate may exceed that of the previous version; default 1%",
         "[--max-latency Nx]: its latency limit, as a multiple of the previous version's; default 2x"
     })
-    public String _try(CommandSession session, String... typed) {
+    public Details _try(CommandSession session, String... typed) {
         ParsedArguments words = TRY.read(typed);
         Path jar = Path.of(words.word(0));
         if (!jar.isAbsolute()) {
@@ -98,14 +99,14 @@ public final class PluginCommands {
 
     @Descriptor("ends a trial and keeps the plugin: it serves all connections, and its jar goes to deploy/")
     @Arguments("NAME: the plugin on trial, as in plugin:list")
-    public String keep(CommandSession session, String... typed) {
+    public Details keep(CommandSession session, String... typed) {
         String name = KEEP.read(typed).word(0);
         return done(session, name, present().keep(name, caller(session)));
     }
 
     @Descriptor("removes a plugin, on trial or not: restores the previous behaviour, renames its jar in deploy/")
     @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
-    public String remove(CommandSession session, String... typed) {
+    public Details remove(CommandSession session, String... typed) {
         String name = REMOVE.read(typed).word(0);
         return done(session, name, present().remove(name, caller(session)));
     }
@@ -121,7 +122,7 @@ public final class PluginCommands {
         RolloutCommands.ALLOW_IDLE,
         RolloutCommands.DRY_RUN
     })
-    public String rollout(CommandSession session, String... typed) {
+    public Details rollout(CommandSession session, String... typed) {
         ParsedArguments words = ROLLOUT.read(typed);
         return rollouts.run(
                 session,
@@ -131,13 +132,13 @@ public final class PluginCommands {
                 words.has("--controllers"));
     }
 
-    private String done(CommandSession session, String subject, CompletableFuture<Outcome> order) {
-        ProgressWaiter waiter = new ProgressWaiter(session.getConsole(), () -> text().states(subject), PROGRESS);
+    private Details done(CommandSession session, String subject, CompletableFuture<Outcome> order) {
+        ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> text().states(subject), PROGRESS);
         Outcome outcome = waiter.until(order, "the operation continues, plugin:list and change:list show its result");
         if (!outcome.isDone()) {
             throw new IllegalArgumentException(outcome.text());
         }
-        return outcome.text();
+        return Details.message(outcome.text());
     }
 
     private PluginText text() {

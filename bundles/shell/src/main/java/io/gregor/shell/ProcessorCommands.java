@@ -2,7 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
 import org.apache.felix.service.command.Descriptor;
@@ -19,12 +19,12 @@ public final class ProcessorCommands {
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
     @Descriptor("network threads with their connections and unsent responses")
-    public String list() {
+    public Table list() {
         Table table = new Table("ROLE", "PROCESSOR", "LISTENER", "CONNECTIONS", "RESPONSES", "THREAD");
         ByRole.sorted(transports).forEach((role, transport) -> transport
                 .processors()
                 .forEach(row ->
                         table.add(role, row.id(), row.listener(), row.connections(), row.queued(), row.thread())));
-        return table.draw();
+        return table;
     }
 }

@@ -7,6 +7,7 @@ import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.output.Details;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.network.SocketServerConfigs;
@@ -34,7 +35,7 @@ public final class ProcessorCountCommands {
         "[LISTENER]: only this listener; default: all that have no number of their own",
         "[--dry-run]: validates the change without applying it"
     })
-    public String set(CommandSession session, String... typed) {
+    public Details set(CommandSession session, String... typed) {
         ParsedArguments words = SET.read(typed);
         String number = String.valueOf(words.positive(0));
         CurrentSettings current = changes.current();

@@ -2,7 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
 import org.apache.felix.service.command.Descriptor;
@@ -19,7 +19,7 @@ public final class QueueCommands {
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
     @Descriptor("request channels with waiting requests, handler threads and how many are busy")
-    public String show() {
+    public Table show() {
         Table table = new Table("ROLE", "WAITING", "CAPACITY", "HANDLER-THREADS", "BUSY");
         ByRole.sorted(dispatchers)
                 .forEach((role, dispatch) -> table.add(
@@ -28,6 +28,6 @@ public final class QueueCommands {
                         dispatch.queueCapacity(),
                         dispatch.handlerThreads(),
                         dispatch.busyHandlerThreads()));
-        return table.draw();
+        return table.inField("queues");
     }
 }

@@ -5,10 +5,11 @@ import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.QuotaView.ThrottledRow;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.DurationText;
 import io.gregor.shell.internal.QuotaPrecedence;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.DurationText;
+import io.gregor.shell.internal.output.Table;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @ShellScope(scope = "quota", function = "list", example = "quota:list entity~alice")
 public final class QuotaCommands {
     private static final Syntax LIST = Syntax.of(QuotaCommands.class, "quota", "list");
-    private static final String NONE = "-";
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, ServedMetadata>> metadata = List.of();
@@ -39,7 +39,7 @@ public final class QuotaCommands {
 
     @Descriptor("quotas of users, client ids and addresses, and how many connections each throttles on this node")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         ClientQuotasImage quotas = ByRole.sorted(metadata).values().stream()
                 .findFirst()
@@ -50,18 +50,18 @@ public final class QuotaCommands {
         List<ThrottledRow> throttled =
                 views.stream().flatMap(view -> view.throttled().stream()).toList();
         QuotaPrecedence precedence = new QuotaPrecedence(quotas);
-        Table table = new Table("ENTITY", "KEY", "VALUE", "HELD-BACK");
+        Table table = new Table("ENTITY", "KEY", "VALUE", "HELD-BACK=throttledConnections");
         quotas.entities().entrySet().stream()
                 .sorted(Comparator.comparing(entry -> QuotaPrecedence.name(entry.getKey())))
                 .forEach(entry -> new TreeMap<>(entry.getValue().quotas())
                         .forEach((key, value) -> table.add(
                                 QuotaPrecedence.name(entry.getKey()),
                                 key,
-                                QuotaPrecedence.value(value),
+                                new Cell(QuotaPrecedence.value(value), value),
                                 throttleSummary(throttled.stream()
                                         .filter(one -> isMeasuredBy(precedence, entry.getKey(), key, one))
                                         .toList()))));
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 
     private static boolean isMeasuredBy(
@@ -70,7 +70,8 @@ public final class QuotaCommands {
                 && precedence.entity(key, one.user(), one.clientId()).equals(Optional.of(entity));
     }
 
-    private static String key(ClientQuotaType type) {
+    /** The key of the quota of this type. */
+    static String key(ClientQuotaType type) {
         return switch (type) {
             case PRODUCE -> QuotaConfig.PRODUCER_BYTE_RATE_OVERRIDE_CONFIG;
             case FETCH -> QuotaConfig.CONSUMER_BYTE_RATE_OVERRIDE_CONFIG;
@@ -80,13 +81,9 @@ public final class QuotaCommands {
     }
 
     /** Returns the number of throttled connections and the longest remaining throttle time. */
-    private static String throttleSummary(List<ThrottledRow> throttled) {
-        return throttled.isEmpty()
-                ? NONE
-                : throttled.size() + " for "
-                        + DurationText.text(throttled.stream()
-                                .mapToLong(ThrottledRow::remainingMs)
-                                .max()
-                                .orElse(0));
+    private static Cell throttleSummary(List<ThrottledRow> throttled) {
+        long longestMs = throttled.stream().mapToLong(ThrottledRow::remainingMs).max().orElse(0);
+        String text = throttled.isEmpty() ? "-" : throttled.size() + " for " + DurationText.text(longestMs);
+        return new Cell(text, throttled.size());
     }
 }

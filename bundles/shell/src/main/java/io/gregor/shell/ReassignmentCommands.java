@@ -3,7 +3,7 @@ package io.gregor.shell;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.ReassignmentText;
 import java.util.List;
 import org.apache.felix.service.command.Descriptor;
@@ -24,7 +24,7 @@ public final class ReassignmentCommands {
 
     @Descriptor("replicas that move between brokers: progress, rate, time left, and what limits them")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         return ReassignmentText.list(ReplicaCommands.require(view).reassignments(), filters);
     }

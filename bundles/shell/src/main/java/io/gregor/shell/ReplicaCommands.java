@@ -5,7 +5,8 @@ import io.gregor.internal.replication.ReplicationView;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.PartitionText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,14 +34,14 @@ public final class ReplicaCommands {
 
     @Descriptor("partitions of the cluster: leader, ISR, and which replica is out of sync, since when and why")
     @Arguments({Table.FILTERS, "[--problems]: only partitions that are offline, under-min-isr or under-replicated"})
-    public String list(String... typed) {
+    public Table list(String... typed) {
         ParsedArguments words = LIST.read(typed);
         return PartitionText.list(require(view).partitions(), words.from(0), words.has("--problems"));
     }
 
     @Descriptor("the replicas of one partition: role, rack, end offset, lag, size and log directory")
     @Arguments("PARTITION: the topic, a hyphen and the number of the partition")
-    public String show(String... typed) {
+    public Details show(String... typed) {
         String name = SHOW.read(typed).word(0);
         Matcher parts = PARTITION.matcher(name);
         if (!parts.matches()) {

@@ -5,8 +5,10 @@ import io.gregor.internal.rollout.Rollouts;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
-import io.gregor.shell.internal.Table;
 import io.gregor.shell.internal.TrialTerms;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +45,19 @@ public final class RolloutCommands {
     volatile @Nullable Rollouts rollouts;
 
     @Descriptor("the current or last rollout of each node")
-    public String show() {
+    public Table show() {
         Table table = new Table("NODE", "ROLLOUT", "CHANGE", "STATE");
-        present().states().forEach(one -> table.add(one.node(), one.rollout(), one.change(), one.state()));
-        return table.draw();
+        present().states().forEach(one -> table.add(one.node(), Cell.orBlank(one.rollout()), Cell.orBlank(one.change()), one.state()));
+        return table.inField("nodes");
     }
 
     @Descriptor("ends the rollout in progress, from any broker; all nodes go back")
-    public String abort(CommandSession session) {
-        return present().abort(Caller.of(session).user());
+    public Details abort(CommandSession session) {
+        return Details.message(present().abort(Caller.of(session).user()));
     }
 
     /** Runs a rollout and prints its progress. */
-    String run(
+    Details run(
             CommandSession session,
             String kind,
             Map<String, String> arguments,
@@ -63,7 +65,7 @@ public final class RolloutCommands {
             boolean hasControllers) {
         RolloutTerms terms = TrialTerms.ofRollout(words, Caller.of(session).user(), hasControllers);
         BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-        ProgressWaiter waiter = new ProgressWaiter(session.getConsole(), () -> drain(lines), PROGRESS);
+        ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> drain(lines), PROGRESS);
         Rollouts.Result result = waiter.until(
                 present().start(kind, arguments, terms, lines::add),
                 "the rollout continues, rollout:show shows its state");
@@ -71,7 +73,7 @@ public final class RolloutCommands {
         if (!result.isDone()) {
             throw new IllegalArgumentException(result.text());
         }
-        return result.text();
+        return Details.message(result.text());
     }
 
     private static String drain(BlockingQueue<String> lines) {

@@ -2,9 +2,9 @@ package io.gregor.shell;
 
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.shell.internal.Arguments;
-import io.gregor.shell.internal.DurationText;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -31,7 +30,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @ShellScope(scope = "transaction", function = "list", example = "transaction:list state=Ongoing")
 public final class TransactionCommands {
     private static final Syntax LIST = Syntax.of(TransactionCommands.class, "transaction", "list");
-    private static final String NONE = "-";
     private static final long LIMIT_S = 10;
     private static final Set<String> UNDER_WAY =
             Set.of("Ongoing", "PrepareCommit", "PrepareAbort", "PrepareEpochFence");
@@ -53,7 +51,7 @@ public final class TransactionCommands {
 
     @Descriptor("transactional ids that this broker coordinates: state, producer, time-out, duration, partitions")
     @Arguments(Table.FILTERS)
-    public String list(String... typed) {
+    public Table list(String... typed) {
         List<String> filters = LIST.read(typed).from(0);
         TransactionCoordinator present = coordinator;
         if (present == null) {
@@ -70,7 +68,7 @@ public final class TransactionCommands {
                 .sorted()
                 .toList();
         Table table =
-                new Table("ID", "STATE", "PRODUCER", "EPOCH", "COORDINATOR", "TIME-OUT", "DURATION", "PARTITIONS");
+                new Table("ID", "STATE", "PRODUCER", "EPOCH", "COORDINATOR", "TIME-OUT=timeoutMs", "DURATION=durationMs", "PARTITIONS");
         await(present.describe(ids)).stream()
                 .filter(one -> one.errorCode() == Errors.NONE.code())
                 .forEach(one -> table.add(
@@ -79,24 +77,23 @@ public final class TransactionCommands {
                         one.producerId(),
                         one.producerEpoch(),
                         present.partitionFor(one.transactionalId()),
-                        DurationText.text(one.transactionTimeoutMs()),
+                        Cell.duration(one.transactionTimeoutMs()),
                         duration(one),
                         partitions(one)));
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 
-    private String duration(TransactionState one) {
+    private Cell duration(TransactionState one) {
         return UNDER_WAY.contains(one.transactionState()) && one.transactionStartTimeMs() >= 0
-                ? DurationText.text(Math.max(0, clockMs.getAsLong() - one.transactionStartTimeMs()))
-                : NONE;
+                ? Cell.duration(Math.max(0, clockMs.getAsLong() - one.transactionStartTimeMs()))
+                : Cell.NONE;
     }
 
-    private static String partitions(TransactionState one) {
-        String all = one.topics().stream()
+    private static Cell partitions(TransactionState one) {
+        return Cell.list(one.topics().stream()
                 .flatMap(topic -> topic.partitions().stream().map(partition -> topic.topic() + "-" + partition))
                 .sorted()
-                .collect(Collectors.joining(","));
-        return all.isEmpty() ? NONE : all;
+                .toList());
     }
 
     private static <T> T await(CompletableFuture<T> future) {

@@ -9,6 +9,7 @@ import io.gregor.shell.internal.MachineLoad;
 import io.gregor.shell.internal.RoleLoad;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.TuningTable;
+import io.gregor.shell.internal.output.Details;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class TuneCommands {
 
     @Descriptor("the last minute's metrics in the order to check them, and the setting to change")
     @Arguments("[ROLE]: broker or controller alone")
-    public String show(String... typed) throws InterruptedException {
+    public Details show(String... typed) throws InterruptedException {
         Optional<String> wanted = SHOW.read(typed).find(0);
         MachineLoad machine = reading.machine();
         SortedMap<String, TransportView> transportOf = ByRole.sorted(transports);
@@ -51,7 +52,7 @@ public final class TuneCommands {
             throw new IllegalArgumentException(
                     "no role=" + wanted.orElse("") + " here, node:show shows this node's roles");
         }
-        return TuningTable.draw(readings);
+        return TuningTable.of(readings);
     }
 
     private RoleLoad readings(

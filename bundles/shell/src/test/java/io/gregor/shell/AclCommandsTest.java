@@ -42,8 +42,8 @@ class AclCommandsTest {
 
     @Test
     void listsWhatMatches() {
-        assertThat(commands.list("permission=DENY")).contains("orders").doesNotContain("alice");
-        assertThat(commands.list()).contains("PREFIXED", "LITERAL", "User:alice", "10.0.0.1");
+        assertThat(commands.list("permission=DENY").text()).contains("orders").doesNotContain("alice");
+        assertThat(commands.list().text()).contains("PREFIXED", "LITERAL", "User:alice", "10.0.0.1");
     }
 
     @Test
@@ -52,27 +52,27 @@ class AclCommandsTest {
         add("short", PatternType.LITERAL, "User:a", "::1", AclOperation.READ, AclPermissionType.ALLOW);
 
         for (String filter : List.of("host=::1", "HOST=[::1]", "host=0:0:0:0:0:0:0:1")) {
-            assertThat(commands.list(filter)).contains("full", "short").doesNotContain("ord");
+            assertThat(commands.list(filter).text()).contains("full", "short").doesNotContain("ord");
         }
     }
 
     @Test
     void saysByWhichRightsSomethingIsAllowedOrDenied() {
-        assertThat(commands.test(SESSION, "User:alice", "read", "topic:orders"))
+        assertThat(commands.test(SESSION, "User:alice", "read", "topic:orders").text())
                 .isEqualTo("allowed: User:alice READ on topic:orders\n"
                         + "  by ALLOW User:alice from * READ on TOPIC PREFIXED ord");
-        assertThat(commands.test(SESSION, "User:alice", "DESCRIBE", "topic:orders"))
+        assertThat(commands.test(SESSION, "User:alice", "DESCRIBE", "topic:orders").text())
                 .contains("allowed: ", "by ALLOW User:alice from * READ");
-        assertThat(commands.test(SESSION, "User:alice", "READ", "topic:orders", "--host", "10.0.0.1"))
+        assertThat(commands.test(SESSION, "User:alice", "READ", "topic:orders", "--host", "10.0.0.1").text())
                 .isEqualTo("denied: User:alice READ on topic:orders\n"
                         + "  by DENY User:* from 10.0.0.1 ALL on TOPIC LITERAL orders");
     }
 
     @Test
     void saysWhenNoRightIsAboutIt() {
-        assertThat(commands.test(SESSION, "User:alice", "WRITE", "topic:orders"))
+        assertThat(commands.test(SESSION, "User:alice", "WRITE", "topic:orders").text())
                 .isEqualTo("denied: User:alice WRITE on topic:orders\n  no ACL allows it");
-        assertThat(commands.test(SESSION, "User:root", "ALTER", "cluster"))
+        assertThat(commands.test(SESSION, "User:root", "ALTER", "cluster").text())
                 .startsWith("allowed: User:root ALTER on cluster:kafka-cluster\n  no ACL matches: a super user");
     }
 
@@ -91,11 +91,11 @@ class AclCommandsTest {
         add("t", PatternType.LITERAL, "User:CN=a,OU=b", "::/64", AclOperation.READ, AclPermissionType.ALLOW);
 
         for (String host : List.of("::1", "[::1]")) {
-            assertThat(commands.test(SESSION, "User:CN=a,OU=b", "READ", "topic:t", "--host", host))
+            assertThat(commands.test(SESSION, "User:CN=a,OU=b", "READ", "topic:t", "--host", host).text())
                     .contains("by ALLOW User:CN=a,OU=b from ::/64");
         }
-        assertThat(commands.test(SESSION, "User:CN=a, OU=b", "READ", "topic:t")).contains("matches no certificate");
-        assertThat(commands.test(SESSION, "User:bob", "READ", "topic:orders")).endsWith("no ACL allows it");
+        assertThat(commands.test(SESSION, "User:CN=a, OU=b", "READ", "topic:t").text()).contains("matches no certificate");
+        assertThat(commands.test(SESSION, "User:bob", "READ", "topic:orders").text()).endsWith("no ACL allows it");
     }
 
     private void add(

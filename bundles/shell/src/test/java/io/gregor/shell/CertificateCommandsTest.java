@@ -30,10 +30,10 @@ class CertificateCommandsTest {
                 row("SSL", "key store", nowMs + TimeUnit.DAYS.toMillis(3) + TimeUnit.HOURS.toMillis(1) + 60_000, ""),
                 row("SSL", "trust store", nowMs - 1, "file is gone"))));
 
-        assertThat(commands.list("store=key"))
+        assertThat(commands.list("store=key").text())
                 .contains(" 3d01h ", " key ", " CN=a ")
                 .doesNotContain("trust");
-        assertThat(commands.list("store=trust")).contains(" expired ", "file is gone");
+        assertThat(commands.list("store=trust").text()).contains(" expired ", "file is gone");
     }
 
     @Test
@@ -41,7 +41,7 @@ class CertificateCommandsTest {
         commands.all =
                 List.of(new FakeCertificates(List.of()), new FakeCertificates(List.of(row("SSL", "key store", 0, ""))));
 
-        assertThat(commands.reload(SESSION, "ssl")).isEqualTo("listener=SSL read again");
+        assertThat(commands.reload(SESSION, "ssl").text()).isEqualTo("listener=SSL read again");
         assertThatThrownBy(() -> commands.reload(SESSION, "OTHER"))
                 .hasMessage("no listener=OTHER with certificates, certificate:list shows those that have some");
     }

@@ -25,7 +25,7 @@ class FilterCommandsTest {
                         view(row("masking", FilterRow.State.IN, ""), row("audit", FilterRow.State.OUT, "it threw"))),
                 Map.entry(Map.of("role", "controller"), view()));
 
-        assertThat(commands.list().lines().skip(1).map(line -> line.replaceAll(" +", " ")
+        assertThat(commands.list().text().lines().skip(1).map(line -> line.replaceAll(" +", " ")
                         .trim()))
                 .containsExactly(
                         "broker masking b 1.0.0 Produce,10000 EXTERNAL all 5 closed IN 4 1 2 100",
@@ -38,7 +38,7 @@ class FilterCommandsTest {
                 Map.of("role", "broker"),
                 view(row("masking", FilterRow.State.IN, ""), row("audit", FilterRow.State.OUT, "it threw"))));
 
-        assertThat(commands.reset(SESSION, "audit")).isEqualTo("filter=audit role=broker is enabled again");
+        assertThat(commands.reset(SESSION, "audit").text()).isEqualTo("filter=audit role=broker is enabled again");
         assertThatThrownBy(() -> commands.reset(SESSION, "masking"))
                 .hasMessage("filter=masking cannot be reset: state=IN role=broker");
         assertThatThrownBy(() -> commands.reset(SESSION, "nobody")).hasMessageContaining("there is no filter");

@@ -46,7 +46,7 @@ class QuotaCommandsTest {
                         new ThrottledRow(ClientQuotaType.PRODUCE, "bob", "app", 10)),
                 () -> List.of(new ThrottledRow(ClientQuotaType.REQUEST, "bob", "app", 250)));
 
-        assertThat(commands.list().lines().map(line -> line.replaceAll("  +", "|")))
+        assertThat(commands.list().text().lines().map(line -> line.replaceAll("  +", "|")))
                 .containsExactly(
                         "ENTITY|KEY|VALUE|HELD-BACK",
                         "client-id=app|consumer_byte_rate|2048|-",
@@ -54,7 +54,7 @@ class QuotaCommandsTest {
                         "ip=10.0.0.1|connection_creation_rate|3|-",
                         "user=<default>|producer_byte_rate|1024|1 for 10ms",
                         "user=alice client-id=<default>|producer_byte_rate|1048576|2 for 3s");
-        assertThat(commands.list("entity~alice")).contains("1048576").doesNotContain("2048");
+        assertThat(commands.list("entity~alice").text()).contains("1048576").doesNotContain("2048");
     }
 
     @Test

@@ -75,6 +75,6 @@ class ReassignmentCommandsTest {
         ReassignmentCommands commands = new ReassignmentCommands();
         commands.view =
                 Fake.of(ReplicationView.class, Map.of("reassignments", new ReplicationView.Report<>(moving, Map.of())));
-        return commands.list(filters).replaceAll(" +", " ");
+        return commands.list(filters).text().replaceAll(" +", " ");
     }
 }

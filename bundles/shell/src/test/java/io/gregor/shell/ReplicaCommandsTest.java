@@ -44,7 +44,7 @@ class ReplicaCommandsTest {
 
     @Test
     void listsEachMissingReplicaAndAdvisesOnceForEachBrokerAndCause() {
-        String text = commands.list();
+        String text = commands.list().text();
 
         assertThat(lines(text))
                 .containsSubsequence(
@@ -64,17 +64,17 @@ class ReplicaCommandsTest {
 
     @Test
     void filtersSelectRowsAndTheirAdvice() {
-        assertThat(commands.list("out=3", "part=1"))
+        assertThat(commands.list("out=3", "part=1").text())
                 .contains("broker 3, 1 replica:")
                 .doesNotContain("throttled");
-        assertThat(lines(commands.list("--problems")))
+        assertThat(lines(commands.list("--problems").text()))
                 .filteredOn(line -> line.startsWith("orders"))
                 .hasSize(3);
     }
 
     @Test
     void showsEachReplicaOfAPartition() {
-        assertThat(lines(commands.show("orders-2")))
+        assertThat(lines(commands.show("orders-2").text()))
                 .contains(
                         "orders-2: under-min-isr, min ISR 2, preferred leader 1, leader epoch 4",
                         "1 - leader 70 ? 1.0 MB - - /data",

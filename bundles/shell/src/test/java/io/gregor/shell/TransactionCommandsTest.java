@@ -26,12 +26,12 @@ class TransactionCommandsTest {
         ongoing.topics().add(new TopicData().setTopic("bills").setPartitions(List.of(1)));
         serve(ongoing, state("audit", "CompleteCommit", NOW_MS - 5_000));
 
-        assertThat(commands.list().lines().map(line -> line.replaceAll(" +", " ")))
+        assertThat(commands.list().text().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "ID STATE PRODUCER EPOCH COORDINATOR TIME-OUT DURATION PARTITIONS",
                         "audit CompleteCommit 17 2 5 1m00s - -",
                         "pay Ongoing 17 2 3 1m00s 1m05s bills-1,orders-0,orders-3");
-        assertThat(commands.list("state=Ongoing")).contains("pay").doesNotContain("audit");
+        assertThat(commands.list("state=Ongoing").text()).contains("pay").doesNotContain("audit");
     }
 
     @Test
@@ -40,7 +40,7 @@ class TransactionCommandsTest {
                 state("gone", "Empty", -1).setErrorCode(Errors.TRANSACTIONAL_ID_NOT_FOUND.code()),
                 state("here", "Empty", -1));
 
-        assertThat(commands.list()).contains("here").doesNotContain("gone");
+        assertThat(commands.list().text()).contains("here").doesNotContain("gone");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.security.PrincipalSpelling;
+import io.gregor.shell.internal.output.Details;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public record AclCheck(
     }
 
     /** The decision, and the ACLs that lead to it. */
-    public String explain(Authorizer authorizer, Iterable<AclBinding> candidates) {
+    public Details explain(Authorizer authorizer, Iterable<AclBinding> candidates) {
         boolean isAllowed =
                 authorizer.authorize(context(), List.of(action())).get(0).equals(AuthorizationResult.ALLOWED);
         List<String> lines = new ArrayList<>();
@@ -102,7 +103,7 @@ public record AclCheck(
                 (isAllowed ? "allowed: " : "denied: ") + principal + " " + operation + " on "
                         + type.name().toLowerCase(Locale.ROOT) + ":" + name);
         PrincipalSpelling.problem(principal.toString()).ifPresent(problem -> lines.add("  " + problem));
-        return String.join("\n", lines);
+        return Details.message(String.join("\n", lines)).with("allowed", isAllowed);
     }
 
     private boolean isMeant(AccessControlEntry entry) {

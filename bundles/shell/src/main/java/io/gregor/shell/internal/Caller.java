@@ -8,11 +8,17 @@ import org.apache.felix.service.command.CommandSession;
 /**
  * The user who runs a command. Immutable.
  *
- * @param user the operating system's user name
+ * @param user the operating system's user name, or the principal that another bundle has checked
+ * @param source how the command has reached the node, for the journal
  */
-public record Caller(String user) {
+public record Caller(String user, String source) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
+
+    /** A user of the socket. */
+    public Caller(String user) {
+        this(user, "shell");
+    }
 
     /** Returns the user of this process. A client needs that user's permissions to open the console. */
     static Caller ofProcess() {

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.shell.internal.output.Details;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +9,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
 
 /** Waits for a change, prints its progress, and describes its outcome. Owned by the thread that runs the command. */
 public final class ChangeProgress {
@@ -31,23 +33,37 @@ public final class ChangeProgress {
      * @return the command's output
      * @throws IllegalArgumentException if the change is refused
      */
-    public String until(CompletableFuture<Outcome> change, boolean isDryRun, LongFunction<String> preview) {
+    public Details until(CompletableFuture<Outcome> change, boolean isDryRun, LongFunction<Preview> preview) {
         Outcome outcome =
                 waiter.until(change, "the change is still being prepared or stored, change:list shows its result");
         if (outcome.error().isFailure()) {
             throw new IllegalArgumentException(refusal(outcome, isDryRun));
         }
-        String changed = preview.apply(outcome.number());
-        String head = changed.isEmpty() ? "" : changed + "\n";
+        Preview changed = preview.apply(outcome.number());
         if (isDryRun) {
-            return head + "dry run: it can be done, nothing was changed";
+            return result(changed, null, true, "dry run: it can be done, nothing was changed");
         }
         String report = waiter.until(
                 outcome.after(),
                 "change=" + outcome.number()
                         + " is applied, its follow-up work continues: listener:list shows it, change:show "
                         + outcome.number() + " shows the report when it ends");
-        return head + "change " + outcome.number() + " applied" + (report.isEmpty() ? "" : "\n" + report);
+        String message = "change " + outcome.number() + " applied" + (report.isEmpty() ? "" : "\n" + report);
+        return result(changed, outcome.number(), false, message);
+    }
+
+    /** The result of a command that has nothing to change. */
+    public static Details unchanged(boolean isDryRun) {
+        return result(Preview.none(), null, isDryRun, "nothing to change, the values are already in effect");
+    }
+
+    private static Details result(Preview changed, @Nullable Long number, boolean isDryRun, String message) {
+        return new Details()
+                .print(changed.text().isEmpty() ? message : changed.text() + "\n" + message)
+                .with("change", number)
+                .with("dryRun", isDryRun)
+                .with("changes", changed.changes())
+                .with("message", message);
     }
 
     private static String refusal(Outcome outcome, boolean isDryRun) {

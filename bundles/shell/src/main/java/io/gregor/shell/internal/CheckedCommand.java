@@ -1,5 +1,7 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.output.Output;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,8 +9,11 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
 import org.osgi.framework.Bundle;
 
-/** Wraps a command of any bundle: answers {@code --help}, and refuses arguments that do not fit. Immutable. */
+/** Wraps a command of any bundle: answers {@code --help}, refuses arguments that do not fit, and renders its {@link Output}. Immutable. */
 final class CheckedCommand implements Function {
+    /** The session variable with the stream for errors. */
+    static final String ERRORS = ".gregor.errors";
+
     /** How Gogo's message begins if no method takes the arguments. It has no exception type for that. */
     private static final String NO_METHOD = "Cannot coerce ";
 
@@ -36,9 +41,19 @@ final class CheckedCommand implements Function {
                         && options.filter(own -> own.mayUse("-h")).isEmpty())) {
             return page.map(CommandHelp::text).orElse(name + " has no help text");
         }
+        if (page.isEmpty()) {
+            return call(session, arguments);
+        }
+        OutputOptions form = new OutputOptions(page.get(), arguments);
+        PrintStream errors = session.get(ERRORS) instanceof PrintStream stream ? stream : session.getConsole();
+        ProgressWaiter.printTo(session, form.isJson() ? errors : session.getConsole());
+        Object result = call(session, options.orElseThrow().checked(form.others()));
+        return result instanceof Output output ? form.render(output, errors) : result;
+    }
+
+    private Object call(CommandSession session, List<Object> arguments) throws Exception {
         try {
-            List<Object> checked =
-                    new ArrayList<>(options.map(own -> own.checked(arguments)).orElse(arguments));
+            List<Object> checked = new ArrayList<>(arguments);
             if (name.equals("felix:start")) {
                 checked.replaceAll(word -> bundleNumber(session, word));
             }

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,7 @@ public record CommandHelp(List<CommandPage> pages) {
                 .map(CommandPage::name)
                 .distinct()
                 .collect(Collectors.joining(" "));
-        return table.draw() + "\n\nhelp COMMAND shows details"
+        return table.text() + "\n\nhelp COMMAND shows details"
                 + (others.isEmpty() ? "" : "\nof the framework: " + others);
     }
 
@@ -62,6 +63,7 @@ public record CommandHelp(List<CommandPage> pages) {
                 }
             }
         }
+        OutputOptions.help(page).forEach(option -> out.append("\n      ").append(option));
         if (!page.example().isEmpty()) {
             out.append("\n  example: ").append(page.example());
         }

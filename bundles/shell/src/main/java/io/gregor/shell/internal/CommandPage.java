@@ -1,5 +1,6 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.output.Output;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -37,6 +38,11 @@ public record CommandPage(String scope, String function, String example, List<Me
                 .map(CommandPage::usage)
                 .sorted(Comparator.comparingInt((Usage usage) -> usage.arguments.size()))
                 .toList();
+    }
+
+    /** Whether a method is declared to return this kind of {@link Output}, or any. */
+    boolean mayReturn(Class<? extends Output> kind) {
+        return methods.stream().map(Method::getReturnType).anyMatch(type -> type == kind || type == Output.class);
     }
 
     /** The name to type. */

@@ -54,6 +54,17 @@ public final class CommandRunner implements CommandLine {
 
     @Override
     public int run(List<String> arguments, Caller caller, OutputStream output, OutputStream errors) {
+        return run(new Call(arguments, arguments.size() == 1), caller, output, errors);
+    }
+
+    /** As {@link #run}, but a single word is not a command line either. */
+    public int runWords(List<String> words, Caller caller, OutputStream output, OutputStream errors) {
+        return run(new Call(words.isEmpty() ? List.of("help") : words, false), caller, output, errors);
+    }
+
+    private record Call(List<String> arguments, boolean isLine) {}
+
+    private int run(Call call, Caller caller, OutputStream output, OutputStream errors) {
         WatchedOutput watched = new WatchedOutput(errors);
         try (PrintStream out = new PrintStream(output, false, StandardCharsets.UTF_8);
                 PrintStream err = new PrintStream(watched, false, StandardCharsets.UTF_8);
@@ -61,22 +72,23 @@ public final class CommandRunner implements CommandLine {
             session.put("SCOPE", NO_SCOPE);
             session.put(CommandSession.OPTION_NO_GLOB, true);
             caller.enter(session);
-            int status = execute(session, arguments, out, err);
+            session.put(CheckedCommand.ERRORS, err);
+            int status = execute(session, call, out, err);
             // Felix's commands print their errors and return normally.
-            return status == 0 && watched.isWritten && arguments.get(0).strip().startsWith("felix:") ? FAILED : status;
+            return status == 0 && watched.isWritten && call.arguments().get(0).strip().startsWith("felix:") ? FAILED : status;
         }
     }
 
-    private int execute(CommandSession session, List<String> arguments, PrintStream out, PrintStream err) {
+    private int execute(CommandSession session, Call call, PrintStream out, PrintStream err) {
         try {
             CommandNames names = CommandNames.of(session);
-            String first = arguments.get(0);
-            if (arguments.size() == 1) {
+            String first = call.arguments().get(0);
+            if (call.isLine()) {
                 bindNames(session, names, first);
-            } else if (!bindCall(session, names, arguments)) {
+            } else if (!bindCall(session, names, call.arguments())) {
                 return refuseName(first, names, err);
             }
-            Object result = session.execute(arguments.size() == 1 ? withPercents(first) : CALL);
+            Object result = session.execute(call.isLine() ? withPercents(first) : CALL);
             if (result != null) {
                 out.println(session.format(result, Converter.INSPECT));
             }

@@ -2,6 +2,7 @@ package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shell.internal.output.Table;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns an operator's edit into the dynamic values to set and to delete. Owned by the thread that runs the command. */
 public final class ConfigEdit {
-    private static final String SOURCE = "shell";
     private static final String NONE = "(none)";
 
     private final CurrentSettings current;
@@ -74,14 +74,20 @@ public final class ConfigEdit {
     /** Returns the edit as a proposal for {@code LiveConfig}. */
     public Proposal proposal(Caller caller, boolean isDryRun) {
         return new Proposal(
-                caller.user(), SOURCE, scope, Collections.unmodifiableSortedMap(new TreeMap<>(values)), isDryRun);
+                caller.user(), caller.source(), scope, Collections.unmodifiableSortedMap(new TreeMap<>(values)), isDryRun);
     }
 
     /** Returns a table of the changes. */
-    public String preview() {
-        Table table = new Table("KEY", "CHANGE", "STORED");
-        values.forEach((key, value) -> table.add(key, difference(before(key), after(key, value)), stored(value)));
-        return table.draw();
+    public Preview preview() {
+        Table table = new Table("KEY", "CHANGE=difference", "STORED");
+        values.forEach((key, value) -> table.add(key, difference(before(key), after(key, value)), stored(value))
+                .with("before", raw(before(key)))
+                .with("after", raw(after(key, value))));
+        return Preview.of("", table);
+    }
+
+    private static @Nullable String raw(String shown) {
+        return shown.equals(NONE) ? null : shown;
     }
 
     /** Describes the change of one value. For a list, shows only the added and removed elements. */

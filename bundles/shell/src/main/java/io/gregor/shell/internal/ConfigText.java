@@ -1,5 +1,9 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.Table;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,10 +19,10 @@ import java.util.TreeSet;
  * @param tried the keys that a rollout tries on this node
  */
 public record ConfigText(CurrentSettings current, Map<String, String> notApplied, Set<String> tried) {
-    private static final String NONE = "-";
+    private static final int LABEL_WIDTH = 11;
 
     /** All keys that are set somewhere. */
-    public String all() {
+    public Table all() {
         SortedSet<String> keys = current.setKeys();
         keys.addAll(tried);
         return table(keys);
@@ -29,7 +33,7 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
      *
      * @throws IllegalArgumentException if there are none
      */
-    public String some(String text) {
+    public Output some(String text) {
         SortedSet<String> keys = new TreeSet<>(current.keys());
         if (keys.contains(text)) {
             return details(text);
@@ -42,12 +46,12 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
         return table(keys);
     }
 
-    private String table(SortedSet<String> keys) {
+    private Table table(SortedSet<String> keys) {
         Table table = new Table("KEY", "VALUE", "FROM", "NOT APPLIED");
         for (String key : keys) {
             table.add(key, shown(key, current.value(key)), origin(key), note(key));
         }
-        return table.draw();
+        return table.inField("settings");
     }
 
     private String origin(String key) {
@@ -56,37 +60,28 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
                 : current.origin(key);
     }
 
-    private String note(String key) {
-        String reason = notApplied.get(key);
-        return reason == null ? "" : reason;
+    private Cell note(String key) {
+        return Cell.orBlank(notApplied.getOrDefault(key, ""));
     }
 
-    private String details(String key) {
-        StringBuilder out = new StringBuilder();
-        line(out, "key", key);
-        line(out, "value", shown(key, current.value(key)));
-        line(out, "from", origin(key));
-        line(out, "this node", shown(key, Optional.ofNullable(current.ofNode().get(key))));
-        line(
-                out,
-                "all nodes",
-                shown(key, Optional.ofNullable(current.ofCluster().get(key))));
-        line(out, "at start", shown(key, current.fixedValue(key)));
+    private Details details(String key) {
+        String about = current.documentation(key).replaceAll("<[^>]+>", "");
+        Details details = new Details(LABEL_WIDTH)
+                .add("key", "key", key)
+                .add("value", "value", shown(key, current.value(key)))
+                .add("from", "from", origin(key))
+                .add("this node", "thisNode", shown(key, Optional.ofNullable(current.ofNode().get(key))))
+                .add("all nodes", "allNodes", shown(key, Optional.ofNullable(current.ofCluster().get(key))))
+                .add("at start", "atStart", shown(key, current.fixedValue(key)))
+                .with("notApplied", note(key))
+                .with("about", Cell.orNone(about));
         if (notApplied.containsKey(key)) {
-            line(out, "not applied", note(key));
+            details.line("not applied", note(key).text());
         }
-        String about = current.documentation(key);
-        if (!about.isEmpty()) {
-            line(out, "about", about.replaceAll("<[^>]+>", ""));
-        }
-        return out.toString().stripTrailing();
+        return about.isEmpty() ? details : details.print("about        " + about);
     }
 
-    private static String shown(String key, Optional<String> value) {
-        return value.map(text -> CurrentSettings.shown(key, text)).orElse(NONE);
-    }
-
-    private static void line(StringBuilder out, String name, String value) {
-        out.append(String.format("%-11s  %s%n", name, value));
+    private static Cell shown(String key, Optional<String> value) {
+        return Cell.of(value.map(text -> CurrentSettings.shown(key, text)).orElse(null));
     }
 }

@@ -1,9 +1,10 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Row;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,36 +19,42 @@ import java.util.stream.Stream;
  * @param entries the changes, newest first
  */
 public record JournalText(List<JournalEntry> entries) {
-    private static final DateTimeFormatter WHEN =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
-    private static final String NONE = "-";
+    private static final int LABEL_WIDTH = 6;
     private static final int LONGEST_RESULT = 160;
 
     /** Lists the changes that match the filters, one a line. */
-    public String list(List<String> filters) {
-        Table table = new Table("CHANGE", "WHEN", "WHO", "SOURCE", "SCOPE", "KEYS", "RESULT");
-        for (JournalEntry entry : entries) {
-            table.add(row(entry, entry.number()));
-        }
-        return draw(table, filters);
+    public Table list(List<String> filters) {
+        Table table = table("CHANGE");
+        entries.forEach(entry -> add(table, entry, entry.number())
+                .with("node", null)
+                .with("alsoOn", List.of())
+                .with("id", String.valueOf(entry.number())));
+        return matching(table, filters);
     }
 
-    /** Returns the leading cells, followed by those from WHEN to RESULT. */
-    public static Object[] row(JournalEntry entry, Object... leading) {
-        Stream<String> cells = Stream.of(
-                WHEN.format(Instant.ofEpochMilli(entry.timeMs())),
+    /** Returns a table with the leading columns, followed by those from WHEN to RESULT. */
+    public static Table table(String... leading) {
+        Stream<String> columns = Stream.of("WHEN=timeMs", "WHO", "SOURCE", "SCOPE", "KEYS", "RESULT");
+        return new Table(Stream.concat(Stream.of(leading), columns).toArray(String[]::new));
+    }
+
+    /** Adds a row to such a table. */
+    public static Row add(Table table, JournalEntry entry, Object... leading) {
+        Stream<Object> cells = Stream.of(
+                Cell.time(entry.timeMs()),
                 entry.who(),
                 entry.source(),
                 scope(entry),
-                String.join(" ", keys(entry)),
-                shortened(entry.result()));
-        return Stream.concat(Stream.of(leading), cells).toArray();
+                new Cell(String.join(" ", keys(entry)), keys(entry)),
+                new Cell(shortened(entry.result()), entry.result()));
+        return table.add(Stream.concat(Stream.of(leading), cells).toArray())
+                .with("ofSettings", entry.isOfSettings())
+                .with("changes", changes(entry, entry.before(), entry.after()));
     }
 
-    /** Draws the rows that match the filters. */
-    public static String draw(Table table, List<String> filters) {
-        return table.matching(filters.stream().map(JournalText::resolveAlias).toList())
-                .draw();
+    /** Keeps the rows that match the filters. */
+    public static Table matching(Table table, List<String> filters) {
+        return table.matching(filters.stream().map(JournalText::resolveAlias).toList());
     }
 
     /** A filter may name the SOURCE column {@code door}, as scripts for earlier releases do. */
@@ -64,34 +71,44 @@ public record JournalText(List<JournalEntry> entries) {
      *
      * @throws IllegalArgumentException if there is none with this number
      */
-    public String details(long number) {
+    public Details details(long number) {
+        return details(number, new Details(LABEL_WIDTH).with("node", null));
+    }
+
+    /** As {@link #details(long)}, if these are the entries of the node with this id. */
+    public Details details(long number, int nodeId) {
+        return details(number, new Details(LABEL_WIDTH).add("node", "node", nodeId));
+    }
+
+    private Details details(long number, Details details) {
         JournalEntry entry = find(number)
                 .orElseThrow(() -> new IllegalArgumentException("no change=" + number + ", change:list shows them"));
-        return String.format(
-                "change  %d%nwhen    %s%nwho     %s%nsource  %s%nscope   %s%nresult  %s%n%n%s",
-                number,
-                WHEN.format(Instant.ofEpochMilli(entry.timeMs())),
-                entry.who(),
-                entry.source(),
-                scope(entry),
-                entry.result(),
-                values(number));
+        Table changes = changes(entry, entry.before(), entry.after());
+        return details.add("change", "change", number)
+                .add("when", "timeMs", Cell.time(entry.timeMs()))
+                .add("who", "who", entry.who())
+                .add("source", "source", entry.source())
+                .add("scope", "scope", scope(entry))
+                .print("result  " + entry.result() + "\n\n" + changes.text())
+                .with("result", entry.result())
+                .with("ofSettings", entry.isOfSettings())
+                .with("changes", changes);
     }
 
     /** Shows the stored values or plugin versions before and after a change; empty for an unknown number. */
-    public String values(long number) {
+    public Preview values(long number) {
         return find(number)
-                .map(entry -> table(entry, entry.before(), entry.after()))
-                .orElse("");
+                .map(entry -> Preview.of("", changes(entry, entry.before(), entry.after())))
+                .orElseGet(Preview::none);
     }
 
     /** Shows what undoing a change would do; -1 means the last change of settings that is in effect. */
-    public String reversed(long number) {
+    public Preview reversed(long number) {
         return entries.stream()
                 .filter(entry -> number < 0 ? isLast(entry) : entry.number() == number)
                 .findFirst()
-                .map(entry -> "undoes change " + entry.number() + "\n" + table(entry, entry.after(), entry.before()))
-                .orElse("");
+                .map(entry -> Preview.of("undoes change " + entry.number() + "\n", changes(entry, entry.after(), entry.before())))
+                .orElseGet(Preview::none);
     }
 
     private static boolean isLast(JournalEntry entry) {
@@ -102,12 +119,12 @@ public record JournalText(List<JournalEntry> entries) {
                 && !result.contains("taken back by");
     }
 
-    private static String table(JournalEntry entry, Map<String, String> before, Map<String, String> after) {
-        Table table = new Table(entry.isOfSettings() ? "KEY" : "SUBJECT", "BEFORE", "AFTER");
+    private static Table changes(JournalEntry entry, Map<String, String> before, Map<String, String> after) {
+        Table table = new Table(entry.isOfSettings() ? "KEY" : "SUBJECT=key", "BEFORE", "AFTER");
         for (String key : keys(entry)) {
-            table.add(key, before.getOrDefault(key, NONE), after.getOrDefault(key, NONE));
+            table.add(key, before.get(key), after.get(key));
         }
-        return table.draw();
+        return table;
     }
 
     private Optional<JournalEntry> find(long number) {

@@ -4,9 +4,9 @@ import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.RoleAccount;
 import io.gregor.internal.plugin.ServingBundles.Account;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,14 +22,12 @@ import java.util.stream.Collectors;
  * @param filters the filters of all bundles, by role
  */
 public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filters) {
-    private static final DateTimeFormatter WHEN =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
-    private static final String NONE = "-";
+    private static final int LABEL_WIDTH = 8;
     private static final double NS_PER_MS = 1e6;
     private static final double KIB = 1024;
 
     /** Lists the plugins that match the filters, one a line. */
-    public String list(List<String> filters) {
+    public Table list(List<String> filters) {
         Table table = new Table(
                 "NAME",
                 "VERSION",
@@ -38,16 +36,16 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
                 "ERRORS",
                 "FILTERED",
                 "FAULTS",
-                "BUSY",
-                "ALLOCATED",
-                "SINCE",
+                "BUSY=busyMs",
+                "ALLOCATED=allocatedBytes",
+                "SINCE=sinceMs",
                 "FILE",
                 "REASON");
         plugins.stream()
                 .sorted(Comparator.comparing(Plugin::name).thenComparing(Plugin::state))
                 .forEach(plugin -> table.add(
                         plugin.name(),
-                        orNone(plugin.version()),
+                        Cell.orNone(plugin.version()),
                         state(plugin),
                         sum(plugin, Account::requests),
                         sum(plugin, account -> Math.max(account.errors(), account.failures())),
@@ -55,10 +53,10 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
                         sum(plugin, Account::filterFaults),
                         busy(sum(plugin, account -> account.busyNs() + account.filterNs())),
                         allocated(sum(plugin, account -> Math.max(0, account.allocatedBytes()))),
-                        when(plugin),
+                        Cell.time(plugin.sinceMs()),
                         plugin.file().getFileName(),
-                        orNone(plugin.reason())));
-        return table.matching(filters).draw();
+                        Cell.orNone(plugin.reason())).with("trial", TrialFigures.of(plugin.trial())));
+        return table.matching(filters);
     }
 
     /**
@@ -66,7 +64,7 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
      *
      * @throws IllegalArgumentException if there is none
      */
-    public String details(String name) {
+    public Details details(String name) {
         List<Plugin> found = plugins.stream()
                 .filter(plugin -> plugin.name().equals(name)
                         || plugin.file().getFileName().toString().equals(name))
@@ -75,26 +73,33 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         if (found.isEmpty()) {
             throw new IllegalArgumentException("no plugin=" + name + ", plugin:list shows them");
         }
-        return found.stream().map(this::details).collect(Collectors.joining("\n\n"));
+        List<Details> versions = found.stream().map(this::details).toList();
+        return new Details()
+                .print(versions.stream().map(Details::text).collect(Collectors.joining("\n\n")))
+                .with("name", found.get(0).name())
+                .with("versions", versions);
     }
 
-    private String details(Plugin plugin) {
-        StringBuilder out = new StringBuilder();
-        line(out, "name", plugin.name());
-        line(out, "version", orNone(plugin.version()));
-        line(out, "state", state(plugin));
-        line(out, "since", when(plugin));
-        line(out, "file", plugin.file());
+    private Details details(Plugin plugin) {
+        Details details = new Details(LABEL_WIDTH)
+                .add("name", "name", plugin.name())
+                .add("version", "version", Cell.orNone(plugin.version()))
+                .add("state", "state", state(plugin))
+                .add("since", "sinceMs", Cell.time(plugin.sinceMs()))
+                .add("file", "file", plugin.file());
         if (!plugin.reason().isEmpty()) {
-            line(out, "reason", plugin.reason());
+            details.line("reason", plugin.reason());
         }
-        lines(out, "services", plugin.services());
-        lines(out, "filters", filtersOf(plugin));
-        lines(out, "trial", plugin.trial());
-        if (!plugin.accounts().isEmpty()) {
-            out.append(System.lineSeparator()).append(accounts(plugin));
-        }
-        return out.toString().stripTrailing();
+        lines(details, "services", plugin.services());
+        lines(details, "filters", filtersOf(plugin));
+        lines(details, "trial", plugin.trial());
+        Table accounts = accounts(plugin);
+        return details.print(plugin.accounts().isEmpty() ? "" : "\n" + accounts.text())
+                .with("reason", Cell.orNone(plugin.reason()))
+                .with("services", plugin.services())
+                .with("filters", filtersOf(plugin))
+                .with("trial", TrialFigures.of(plugin.trial()))
+                .with("roles", accounts);
     }
 
     private List<String> filtersOf(Plugin plugin) {
@@ -108,19 +113,19 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         return lines;
     }
 
-    private static String accounts(Plugin plugin) {
+    private static Table accounts(Plugin plugin) {
         Table table = new Table(
                 "ROLE",
                 "REQUESTS",
                 "FAILURES",
                 "ERRORS",
-                "BUSY-MEAN",
-                "ANSWER-MEAN",
+                "BUSY-MEAN=busyMeanMs",
+                "ANSWER-MEAN=answerMeanMs",
                 "FILTERED",
                 "FAULTS",
-                "FILTER-MEAN",
-                "BUSY",
-                "ALLOCATED");
+                "FILTER-MEAN=filterMeanMs",
+                "BUSY=busyMs",
+                "ALLOCATED=allocatedBytes");
         for (RoleAccount row : plugin.accounts()) {
             Account account = row.account();
             table.add(
@@ -134,9 +139,9 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
                     account.filterFaults(),
                     mean(account.filterNs(), account.filterCalls()),
                     busy(account.busyNs() + account.filterNs()),
-                    account.allocatedBytes() < 0 ? NONE : allocated(account.allocatedBytes()));
+                    account.allocatedBytes() < 0 ? Cell.NONE : allocated(account.allocatedBytes()));
         }
-        return table.draw();
+        return table;
     }
 
     /** Shows the current state of each plugin with this name or file, one a line. */
@@ -153,10 +158,6 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         return plugin.state().name().toLowerCase(Locale.ROOT);
     }
 
-    private static String when(Plugin plugin) {
-        return WHEN.format(Instant.ofEpochMilli(plugin.sinceMs()));
-    }
-
     private static long sum(Plugin plugin, ToLongFunction<Account> metric) {
         return plugin.accounts().stream()
                 .map(RoleAccount::account)
@@ -164,15 +165,19 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
                 .sum();
     }
 
-    private static String busy(long ns) {
-        return DurationText.text(Math.round(ns / NS_PER_MS));
+    private static Cell busy(long ns) {
+        return Cell.duration(Math.round(ns / NS_PER_MS));
     }
 
-    private static String mean(long ns, long count) {
-        return count == 0 ? NONE : String.format(Locale.ROOT, "%.3fms", ns / NS_PER_MS / count);
+    private static Cell mean(long ns, long count) {
+        return count == 0 ? Cell.NONE : new Cell(String.format(Locale.ROOT, "%.3fms", ns / NS_PER_MS / count), ns / NS_PER_MS / count);
     }
 
-    private static String allocated(long bytes) {
+    private static Cell allocated(long bytes) {
+        return new Cell(binary(bytes), bytes);
+    }
+
+    private static String binary(long bytes) {
         double kib = bytes / KIB;
         if (kib < KIB) {
             return String.format(Locale.ROOT, "%.1fK", kib);
@@ -181,17 +186,9 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         return mib < KIB ? String.format(Locale.ROOT, "%.1fM", mib) : String.format(Locale.ROOT, "%.1fG", mib / KIB);
     }
 
-    private static String orNone(String text) {
-        return text.isEmpty() ? NONE : text;
-    }
-
-    private static void line(StringBuilder out, String name, Object value) {
-        out.append(String.format("%-8s  %s%n", name, value));
-    }
-
-    private static void lines(StringBuilder out, String name, List<String> values) {
+    private static void lines(Details details, String label, List<String> values) {
         for (int i = 0; i < values.size(); i++) {
-            line(out, i == 0 ? name : "", values.get(i));
+            details.line(i == 0 ? label : "", values.get(i));
         }
     }
 }

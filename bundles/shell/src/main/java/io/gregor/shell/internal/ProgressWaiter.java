@@ -7,9 +7,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apache.felix.service.command.CommandSession;
 
 /** Waits for a future and prints progress meanwhile. Owned by the thread that runs the command. */
 public final class ProgressWaiter {
+    private static final String CONSOLE = ".gregor.progress";
+
     private final PrintStream console;
     private final Supplier<String> progress;
     private final Duration step;
@@ -26,6 +29,15 @@ public final class ProgressWaiter {
         this.console = console;
         this.progress = progress;
         this.step = step;
+    }
+
+    /** Where the current command of a session prints its progress: not between JSON. */
+    public static PrintStream console(CommandSession session) {
+        return session.get(CONSOLE) instanceof PrintStream chosen ? chosen : session.getConsole();
+    }
+
+    static void printTo(CommandSession session, PrintStream console) {
+        session.put(CONSOLE, console);
     }
 
     /**

@@ -1,30 +1,52 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.SortedMap;
 
 /** Formats the metrics of each role, in the order in which to check them, and the diagnosis. Immutable. */
 public final class TuningTable {
-    private static final String FINE = "";
+    private static final Cell FINE = new Cell("", "ok");
     private static final String POOR = "look";
     private static final String UNKNOWN = "-";
 
     private TuningTable() {}
 
     /** Returns the table of metrics, followed by one line of advice for each role. */
-    public static String draw(SortedMap<String, RoleLoad> byRole) {
-        Table table = new Table("ROLE", "FIGURE", "NOW", "GOOD", "STATE");
-        byRole.forEach((role, readings) -> addRole(table, role, readings));
-        StringBuilder out = new StringBuilder(table.draw()).append('\n');
-        for (Map.Entry<String, RoleLoad> role : byRole.entrySet()) {
-            out.append('\n')
-                    .append(role.getKey())
-                    .append(": ")
-                    .append(Diagnosis.of(role.getValue()).advice());
-        }
-        return out.toString();
+    public static Details of(SortedMap<String, RoleLoad> byRole) {
+        Table all = table();
+        byRole.forEach((role, readings) -> addRole(all, role, readings));
+        Details details = new Details().print(all.text() + "\n");
+        List<Details> roles = new ArrayList<>();
+        byRole.forEach((role, readings) -> {
+            Diagnosis diagnosis = Diagnosis.of(readings);
+            Table figures = table();
+            addRole(figures, role, readings);
+            details.print(role + ": " + diagnosis.advice());
+            roles.add(new Details()
+                    .with("role", role)
+                    .with("bottleneck", diagnosis.bottleneck().name().toLowerCase(Locale.ROOT))
+                    .with("advice", diagnosis.advice())
+                    .with("figures", figures));
+        });
+        return details.with("roles", roles);
+    }
+
+    private static Table table() {
+        return new Table("ROLE", "FIGURE", "NOW=value", "GOOD", "STATE");
+    }
+
+    private static Cell timeCell(double ms) {
+        return new Cell(Diagnosis.ms(ms), ms);
+    }
+
+    private static Cell ratioCell(double ratio) {
+        return new Cell(ratio(ratio), ratio);
     }
 
     private static void addRole(Table table, String role, RoleLoad readings) {
@@ -37,11 +59,11 @@ public final class TuningTable {
         table.add(
                 role,
                 "queue size",
-                metricsSummary.queueSize() + " of " + metricsSummary.queueCapacity(),
+                new Cell(metricsSummary.queueSize() + " of " + metricsSummary.queueCapacity(), metricsSummary.queueSize()),
                 "not full",
                 isFull ? POOR : FINE);
         addTime(table, role, "local time p99", metricsSummary.localTimeP99Ms(), Diagnosis.LONG_LOCAL_TIME_MS);
-        table.add(role, "flush time p99", Diagnosis.ms(machine.flushTimeP99Ms()), UNKNOWN, FINE);
+        table.add(role, "flush time p99", timeCell(machine.flushTimeP99Ms()), Cell.NONE, FINE);
         addFlushing(table, role, readings);
         addWait(table, role, "waits for disk", machine.diskWaitRatio());
         addTime(
@@ -56,13 +78,13 @@ public final class TuningTable {
                 "response send time p99",
                 metricsSummary.responseSendTimeP99Ms(),
                 Diagnosis.LONG_SEND_TIME_MS);
-        table.add(role, "remote time p99", Diagnosis.ms(metricsSummary.remoteTimeP99Ms()), UNKNOWN, FINE);
+        table.add(role, "remote time p99", timeCell(metricsSummary.remoteTimeP99Ms()), Cell.NONE, FINE);
         addWait(table, role, "waits for processor", machine.processorWaitRatio());
         String requests = Double.isNaN(readings.requests()) ? UNKNOWN : String.valueOf(Math.round(readings.requests()));
         table.add(
                 role,
                 "requests in a minute",
-                requests,
+                new Cell(requests, readings.requests()),
                 ">= " + Diagnosis.FEWEST_REQUESTS,
                 readings.requests() < Diagnosis.FEWEST_REQUESTS ? "too few" : FINE);
     }
@@ -71,18 +93,18 @@ public final class TuningTable {
         table.add(
                 role,
                 metric,
-                ratio(ratio),
+                ratioCell(ratio),
                 ">= " + ratio(Diagnosis.BUSY_RATIO),
                 ratio < Diagnosis.BUSY_RATIO ? POOR : FINE);
     }
 
     private static void addWait(Table table, String role, String metric, double ratio) {
         boolean isPoor = ratio >= Diagnosis.LONG_WAIT_RATIO;
-        table.add(role, metric, ratio(ratio), "< " + ratio(Diagnosis.LONG_WAIT_RATIO), isPoor ? POOR : FINE);
+        table.add(role, metric, ratioCell(ratio), "< " + ratio(Diagnosis.LONG_WAIT_RATIO), isPoor ? POOR : FINE);
     }
 
     private static void addFlushing(Table table, String role, RoleLoad readings) {
-        String now = ratio(readings.machine().flushingThreads());
+        Cell now = ratioCell(readings.machine().flushingThreads());
         table.add(
                 role,
                 "threads in flush",
@@ -93,7 +115,7 @@ public final class TuningTable {
 
     private static void addTime(Table table, String role, String metric, double timeMs, double longMs) {
         table.add(
-                role, metric, Diagnosis.ms(timeMs), "< " + Math.round(longMs) + " ms", timeMs >= longMs ? POOR : FINE);
+                role, metric, timeCell(timeMs), "< " + Math.round(longMs) + " ms", timeMs >= longMs ? POOR : FINE);
     }
 
     private static String ratio(double ratio) {

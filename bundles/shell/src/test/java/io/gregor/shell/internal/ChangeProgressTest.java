@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.shell.internal.output.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ class ChangeProgressTest {
     void printsEachStepOfADrainOnceAndThenItsMetrics() {
         Queue<String> steps = new ArrayDeque<>(List.of("", "connections=2", "connections=2", "connections=1"));
 
-        String output = changeProgress(steps).until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> "KEY");
+        String output = changeProgress(steps).until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> new Preview("KEY", new Table())).text();
 
         assertThat(printed.toString(StandardCharsets.UTF_8).lines()).containsExactly("connections=2", "connections=1");
         assertThat(output).isEqualTo("KEY\nchange 7 applied\ndrained=2 closed=0");
@@ -34,7 +35,7 @@ class ChangeProgressTest {
     @Test
     void doesNotWaitForWhatADryRunWouldBring() {
         String output = changeProgress(new ArrayDeque<>())
-                .until(done(new Outcome(ApiError.NONE, -1, after)), true, number -> "KEY");
+                .until(done(new Outcome(ApiError.NONE, -1, after)), true, number -> new Preview("KEY", new Table())).text();
 
         assertThat(output).isEqualTo("KEY\ndry run: it can be done, nothing was changed");
     }
@@ -44,7 +45,7 @@ class ChangeProgressTest {
         ApiError error = new ApiError(Errors.INVALID_CONFIG, "port=9092 is in use\nchoose another");
 
         assertThatThrownBy(() -> changeProgress(new ArrayDeque<>())
-                        .until(done(new Outcome(error, 3, after)), false, number -> "KEY"))
+                        .until(done(new Outcome(error, 3, after)), false, number -> new Preview("KEY", new Table())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("refused, nothing was changed: port=9092 is in use; choose another, it is change 3 in"
                         + " change:list");
@@ -55,7 +56,7 @@ class ChangeProgressTest {
         ApiError error = new ApiError(Errors.REQUEST_TIMED_OUT, "no answer after timeoutMs=30000");
 
         assertThatThrownBy(() -> changeProgress(new ArrayDeque<>())
-                        .until(done(new Outcome(error, 3, after)), false, number -> "KEY"))
+                        .until(done(new Outcome(error, 3, after)), false, number -> new Preview("KEY", new Table())))
                 .hasMessageStartingWith("not known yet whether it is in effect: no answer");
     }
 
@@ -64,7 +65,7 @@ class ChangeProgressTest {
         Thread.currentThread().interrupt();
 
         assertThatThrownBy(() -> changeProgress(new ArrayDeque<>())
-                        .until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> "KEY"))
+                        .until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> new Preview("KEY", new Table())))
                 .hasMessageContaining("change=7 is applied, its follow-up work continues");
         assertThat(Thread.interrupted()).isTrue();
     }

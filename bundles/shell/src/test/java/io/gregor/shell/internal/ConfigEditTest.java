@@ -72,7 +72,7 @@ class ConfigEditTest {
                 .set("nobody.knows", "3")
                 .set("nobody.knows.secret", "s3cret");
 
-        assertThat(edit.preview().lines().map(line -> line.replaceAll(" +", " ")))
+        assertThat(edit.preview().text().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "KEY CHANGE STORED",
                         "nobody.knows (none) -> 3 set for this node",

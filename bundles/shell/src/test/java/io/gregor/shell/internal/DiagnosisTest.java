@@ -150,7 +150,7 @@ class DiagnosisTest {
         handlerIdle = 0.02;
         diskWait = Double.NaN;
 
-        assertThat(TuningTable.draw(new TreeMap<>(Map.of("broker", readings())))
+        assertThat(TuningTable.of(new TreeMap<>(Map.of("broker", readings()))).text()
                         .lines()
                         .map(line -> line.replaceAll(" +", " ")))
                 .startsWith(

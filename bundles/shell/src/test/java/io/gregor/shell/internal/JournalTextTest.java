@@ -18,20 +18,20 @@ class JournalTextTest {
 
     @Test
     void showsStoredValuesBeforeAndAfter() {
-        assertThat(journal.values(1)).isEqualTo("KEY  BEFORE  AFTER\na    -       1");
-        assertThat(journal.values(2)).isEqualTo("KEY  BEFORE  AFTER\na    1       -");
-        assertThat(journal.details(1)).contains("who     jane").endsWith("a    -       1");
+        assertThat(journal.values(1).text()).isEqualTo("KEY  BEFORE  AFTER\na    -       1");
+        assertThat(journal.values(2).text()).isEqualTo("KEY  BEFORE  AFTER\na    1       -");
+        assertThat(journal.details(1).text()).contains("who     jane").endsWith("a    -       1");
     }
 
     @Test
     void previewsAnUndo() {
-        assertThat(journal.reversed(2)).isEqualTo("undoes change 2\nKEY  BEFORE  AFTER\na    -       1");
-        assertThat(journal.reversed(-1)).startsWith("undoes change 1\n");
+        assertThat(journal.reversed(2).text()).isEqualTo("undoes change 2\nKEY  BEFORE  AFTER\na    -       1");
+        assertThat(journal.reversed(-1).text()).startsWith("undoes change 1\n");
     }
 
     @Test
     void listsThoseThatFit() {
-        assertThat(journal.list(List.of("result~refused")))
+        assertThat(journal.list(List.of("result~refused")).text())
                 .contains("a=2 must be 1")
                 .doesNotContain("applied");
         assertThatThrownBy(() -> journal.details(9)).hasMessage("no change=9, change:list shows them");
@@ -52,8 +52,8 @@ class JournalTextTest {
                         false),
                 entry(4, Map.of(), Map.of("a", "1"), "applied")));
 
-        assertThat(text.details(5)).endsWith("SUBJECT   BEFORE  AFTER\nplugin a  1.0     1.1");
-        assertThat(text.reversed(-1)).startsWith("undoes change 4\n");
+        assertThat(text.details(5).text()).endsWith("SUBJECT   BEFORE  AFTER\nplugin a  1.0     1.1");
+        assertThat(text.reversed(-1).text()).startsWith("undoes change 4\n");
     }
 
     @Test
@@ -63,13 +63,13 @@ class JournalTextTest {
                 entry(1, Map.of(), Map.of("door", "1"), "applied")));
 
         for (String filter : List.of("source=admin", "door=admin", "DOOR~adm")) {
-            assertThat(text.list(List.of(filter)))
+            assertThat(text.list(List.of(filter)).text())
                     .as(filter)
                     .contains("SOURCE", "alice")
                     .doesNotContain("jane");
         }
-        assertThat(text.list(List.of("door"))).contains("jane").doesNotContain("alice");
-        assertThat(text.details(2)).contains("source  admin");
+        assertThat(text.list(List.of("door")).text()).contains("jane").doesNotContain("alice");
+        assertThat(text.details(2).text()).contains("source  admin");
     }
 
     private static JournalEntry entry(

@@ -39,19 +39,19 @@ class PluginTextTest {
 
     @Test
     void listsPluginsByNameWithTheMetricsOfAllRoles() {
-        assertThat(text.list(List.of()).lines().map(line -> line.replaceAll(" +", " ")
+        assertThat(text.list(List.of()).text().lines().map(line -> line.replaceAll(" +", " ")
                         .replaceAll("\\d{4}-\\S+ \\S+", "T")))
                 .containsExactly(
                         "NAME VERSION STATE REQUESTS ERRORS FILTERED FAULTS BUSY ALLOCATED SINCE FILE REASON",
                         "half.jar - broken 0 0 0 0 0ms 0.0K T a.jar it is no jar: copy it again",
                         "io.example.echo - live 0 0 0 0 0ms 0.0K T a.jar -",
                         "io.example.echo 1.1.0 trial 101 4 10 2 255ms 1.0M T echo.jar -");
-        assertThat(text.list(List.of("state=broken"))).contains("half.jar").doesNotContain("echo");
+        assertThat(text.list(List.of("state=broken")).text()).contains("half.jar").doesNotContain("echo");
     }
 
     @Test
     void showsEachOfThoseThatHaveTheName() {
-        String details = text.details("io.example.echo");
+        String details = text.details("io.example.echo").text();
 
         assertThat(details.split("\n\n")).hasSize(3);
         assertThat(details)
@@ -59,7 +59,7 @@ class PluginTextTest {
                 .contains("filters   broker Masking state=out calls=9 faults=5 reason=5 faults\n")
                 .contains("trial     share=30%\n          requests=100 errors=4")
                 .contains("broker           100         1       4  2.500ms    5.000ms");
-        assertThat(text.details("echo.jar")).contains("state     trial").doesNotContain("live");
+        assertThat(text.details("echo.jar").text()).contains("state     trial").doesNotContain("live");
     }
 
     @Test

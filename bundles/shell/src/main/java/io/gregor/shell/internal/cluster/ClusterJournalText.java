@@ -4,9 +4,10 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.cluster.ClusterView.Answer;
 import io.gregor.shell.internal.JournalText;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Formats the journals of all nodes. Change 7 of node 2 is called {@code 7@2} on other nodes, so that nobody undoes
@@ -14,27 +15,26 @@ import java.util.stream.Collectors;
  */
 public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
     /** Lists the changes that match the filters, and then the nodes whose changes are missing. */
-    public String list(List<String> filters) {
-        Table table = new Table("CHANGE", "NODE", "ALSO-ON", "WHEN", "WHO", "SOURCE", "SCOPE", "KEYS", "RESULT");
+    public Table list(List<String> filters) {
+        Table table = JournalText.table("CHANGE", "NODE", "ALSO-ON");
         for (ClusterChange change : ClusterChange.of(journals)) {
             ClusterNode node = change.origin().node();
             JournalEntry entry = change.origin().entry();
-            String others = change.others().stream().map(String::valueOf).collect(Collectors.joining(","));
-            table.add(JournalText.row(
-                    entry,
-                    entry.number() + (node.isLocal() ? "" : "@" + node.id()),
-                    node.id(),
-                    others.isEmpty() ? "-" : others));
+            String id = entry.number() + (node.isLocal() ? "" : "@" + node.id());
+            JournalText.add(table, entry, new Cell(id, entry.number()), node.id(), Cell.list(change.others()))
+                    .with("id", id);
         }
-        String notes = journals.stream()
+        List<String> notes = journals.stream()
                 .flatMap(journal -> journal.failure().stream())
-                .map(failure -> "\nnot listed: " + failure.getMessage())
-                .collect(Collectors.joining());
-        return JournalText.draw(table, filters) + (notes.isEmpty() ? "" : "\n" + notes);
+                .map(failure -> "not listed: " + failure.getMessage())
+                .toList();
+        return JournalText.matching(table, filters)
+                .withFooter(notes.isEmpty() ? "" : "\n\n" + String.join("\n", notes))
+                .withNotes(notes);
     }
 
     /** Shows one change of one node. */
-    public String details(long number, int nodeId) {
+    public Details details(long number, int nodeId) {
         Answer<List<JournalEntry>> journal = journals.stream()
                 .filter(one -> one.node().id() == nodeId)
                 .findFirst()
@@ -42,6 +42,6 @@ public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
         journal.failure().ifPresent(failure -> {
             throw new IllegalArgumentException(failure.getMessage());
         });
-        return "node    " + nodeId + "\n" + new JournalText(journal.value().orElseThrow()).details(number);
+        return new JournalText(journal.value().orElseThrow()).details(number, nodeId);
     }
 }

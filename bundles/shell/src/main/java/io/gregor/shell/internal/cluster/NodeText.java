@@ -5,22 +5,19 @@ import io.gregor.internal.cluster.ClusterView.Answer;
 import io.gregor.internal.cluster.ClusterView.Status;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.node.Role;
-import io.gregor.shell.internal.DurationText;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /** Formats the nodes of the cluster. Immutable. */
 public final class NodeText {
-    private static final String NONE = "-";
-
     private NodeText() {}
 
     /** Lists the nodes that match the filters. */
-    public static String list(List<Answer<Status>> answers, OptionalInt activeController, List<String> filters) {
-        Table table = new Table("NODE", "ROLES", "SOFTWARE", "VERSION", "STATE", "UP", "NOTE");
+    public static Table list(List<Answer<Status>> answers, OptionalInt activeController, List<String> filters) {
+        Table table = new Table("NODE", "ROLES", "SOFTWARE", "VERSION", "STATE", "UP=upMs", "NOTE");
         for (Answer<Status> answer : answers) {
             ClusterNode node = answer.node();
             boolean isActive = activeController.equals(OptionalInt.of(node.id()));
@@ -34,16 +31,16 @@ public final class NodeText {
             answer.failure().map(PeerException::reason).ifPresent(notes::add);
             table.add(
                     node.id(),
-                    node.roles().stream().map(Role::property).sorted().collect(Collectors.joining(",")),
+                    Cell.list(node.roles().stream().map(Role::property).sorted().toList()),
                     node.isGregor() ? "Gregor" : "other",
-                    answer.value().map(Status::version).orElse(NONE),
+                    answer.value().map(Status::version).orElse(null),
                     state(answer, isActive),
                     answer.value()
-                            .map(status -> DurationText.text(status.upMs()))
-                            .orElse(NONE),
-                    String.join("; ", notes));
+                            .map(status -> Cell.duration(status.upMs()))
+                            .orElse(null),
+                    Cell.orBlank(String.join("; ", notes))).with("local", node.isLocal()).with("activeController", isActive);
         }
-        return table.matching(filters).draw();
+        return table.matching(filters);
     }
 
     private static String state(Answer<Status> answer, boolean isActive) {

@@ -2,6 +2,7 @@ package io.gregor.shell.internal.replica;
 
 import io.gregor.internal.replication.LagCause;
 import io.gregor.internal.replication.ReplicaStatus;
+import io.gregor.shell.internal.output.Cell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,10 +30,16 @@ final class Advice {
         problems.forEach((problem, causes) -> paragraph(out, problem.brokerId(), causes));
         if (!unanswered.isEmpty()) {
             out.append('\n');
-            new TreeMap<>(unanswered)
-                    .forEach((id, reason) -> line(out, "", "values from broker " + id + " are missing: " + reason));
+            missing(unanswered).forEach(note -> line(out, "", note));
         }
         return out.toString();
+    }
+
+    /** A line for each broker that has not answered. */
+    static List<String> missing(Map<Integer, String> unanswered) {
+        return new TreeMap<>(unanswered).entrySet().stream()
+                .map(broker -> "values from broker " + broker.getKey() + " are missing: " + broker.getValue())
+                .toList();
     }
 
     private static void paragraph(StringBuilder out, int brokerId, List<LagCause> causes) {
@@ -50,7 +57,7 @@ final class Advice {
             line(
                     out,
                     "  more  ",
-                    "run this command on " + (others.size() == 1 ? "broker " : "brokers ") + Cells.ids(others));
+                    "run this command on " + (others.size() == 1 ? "broker " : "brokers ") + Cell.list(others));
         }
     }
 

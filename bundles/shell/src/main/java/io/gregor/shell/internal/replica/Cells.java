@@ -2,17 +2,16 @@ package io.gregor.shell.internal.replica;
 
 import io.gregor.internal.replication.LagCause;
 import io.gregor.internal.replication.ReplicaStatus;
-import io.gregor.shell.internal.DurationText;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.DurationText;
+import io.gregor.shell.internal.output.Row;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** Formats the values in the tables of this package. Immutable. */
 final class Cells {
-    static final String NONE = "-";
-    static final String UNKNOWN = "?";
-
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
 
     private Cells() {}
@@ -21,16 +20,16 @@ final class Cells {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static String ids(List<Integer> ids) {
-        return ids.isEmpty() ? NONE : ids.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
     static String count(int count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    static String number(OptionalLong value) {
-        return value.isPresent() ? Long.toString(value.getAsLong()) : UNKNOWN;
+    static Cell number(OptionalLong value) {
+        return value.isPresent() ? Cell.of(value.getAsLong()) : Cell.UNKNOWN;
+    }
+
+    static Cell size(long bytes) {
+        return new Cell(bytes(bytes), bytes);
     }
 
     /** Decimal units, so that a throttle of 5000000 reads as 5.0 MB. */
@@ -44,17 +43,25 @@ final class Cells {
         return String.format(Locale.ROOT, unit == 0 || value >= 99.95 ? "%.0f %s" : "%.1f %s", value, UNITS.get(unit));
     }
 
-    static String since(ReplicaStatus replica) {
+    static Cell since(ReplicaStatus replica) {
         return replica.outOfSync()
-                .map(out -> (out.isLonger() ? ">" : "") + DurationText.text(out.durationMs()))
-                .orElse(NONE);
+                .map(out -> new Cell((out.isLonger() ? ">" : "") + DurationText.text(out.durationMs()), out.durationMs()))
+                .orElse(Cell.NONE);
     }
 
-    static String cause(ReplicaStatus replica) {
-        return replica.outOfSync().map(out -> cause(out.cause())).orElse(NONE);
+    static Cell cause(ReplicaStatus replica) {
+        return replica.outOfSync().map(out -> new Cell(cause(out.cause()), name(out.cause().kind()))).orElse(Cell.NONE);
+    }
+
+    /** Adds to a row what the text has in its {@link Advice}. */
+    static Row explained(Row row, ReplicaStatus replica) {
+        Optional<LagCause> cause = replica.outOfSync().map(ReplicaStatus.OutOfSync::cause);
+        return row.with("causeObserved", cause.map(LagCause::isObserved).orElse(null))
+                .with("why", cause.map(LagCause::evidence).orElse(null))
+                .with("remedy", cause.map(LagCause::remedy).orElse(null));
     }
 
     static String cause(LagCause cause) {
-        return name(cause.kind()) + (cause.isObserved() ? "" : UNKNOWN);
+        return name(cause.kind()) + (cause.isObserved() ? "" : Cell.UNKNOWN.text());
     }
 }

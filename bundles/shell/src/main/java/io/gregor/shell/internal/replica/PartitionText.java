@@ -4,7 +4,10 @@ import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.PartitionStatus.State;
 import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.internal.replication.ReplicationView;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Row;
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -20,11 +23,11 @@ public final class PartitionText {
     private PartitionText() {}
 
     /** One row for each replica that is out of sync, or one for the partition if there is none. */
-    public static String list(
+    public static Table list(
             ReplicationView.Report<PartitionStatus> report, List<String> filters, boolean onlyProblems) {
         Table table = new Table(
                         "TOPIC",
-                        "PART",
+                        "PART=partition",
                         "STATE",
                         "LEADER",
                         "REPLICAS",
@@ -32,10 +35,10 @@ public final class PartitionText {
                         "MIN-ISR",
                         "OUT",
                         "LAG",
-                        "SINCE",
+                        "SINCE=outOfSyncMs",
                         "CAUSE")
                 .alignRight("LEADER", "OUT", "LAG", "SINCE");
-        Predicate<Object[]> filter = table.filter(filters);
+        Predicate<Row> filter = table.filter(filters);
         List<ReplicaStatus> shown = new ArrayList<>();
         for (PartitionStatus partition : report.rows()) {
             if (onlyProblems && (partition.state() == State.OK || partition.state() == State.REASSIGNING)) {
@@ -45,14 +48,12 @@ public final class PartitionText {
                     .filter(one -> one.outOfSync().isPresent())
                     .toList();
             for (ReplicaStatus replica : out.isEmpty() ? partition.replicas().subList(0, 1) : out) {
-                Object[] row = row(partition, replica);
-                if (filter.test(row)) {
-                    table.add(row);
+                if (filter.test(Cells.explained(table.add(row(partition, replica)), replica))) {
                     shown.add(replica);
                 }
             }
         }
-        return table.draw() + "\n\n" + summary(report.rows()) + Advice.text(shown, report.unanswered());
+        return table.matching(filters).withFooter("\n\n" + summary(report.rows()) + Advice.text(shown, report.unanswered())).withNotes(Advice.missing(report.unanswered()));
     }
 
     private static Object[] row(PartitionStatus partition, ReplicaStatus replica) {
@@ -62,12 +63,12 @@ public final class PartitionText {
             partition.partition().topic(),
             partition.partition().partition(),
             Cells.name(partition.state()),
-            registration.hasLeader() ? registration.leader : Cells.NONE,
-            Cells.ids(Replicas.toList(registration.replicas)),
-            Cells.ids(Arrays.stream(registration.isr).sorted().boxed().toList()),
+            registration.hasLeader() ? registration.leader : Cell.NONE,
+            Cell.list(Replicas.toList(registration.replicas)),
+            Cell.list(Arrays.stream(registration.isr).sorted().boxed().toList()),
             partition.minIsr(),
-            isOut ? replica.brokerId() : Cells.NONE,
-            isOut ? Cells.number(replica.lag()) : Cells.NONE,
+            isOut ? replica.brokerId() : Cell.NONE,
+            isOut ? Cells.number(replica.lag()) : Cell.NONE,
             Cells.since(replica),
             Cells.cause(replica)
         };
@@ -92,26 +93,37 @@ public final class PartitionText {
     }
 
     /** One row for each replica. */
-    public static String show(PartitionStatus partition, Map<Integer, String> unanswered) {
+    public static Details show(PartitionStatus partition, Map<Integer, String> unanswered) {
         PartitionRegistration registration = partition.registration();
-        Table table = new Table("BROKER", "RACK", "ROLE", "END-OFFSET", "LAG", "SIZE", "SINCE", "CAUSE", "DIRECTORY")
+        Table table = new Table("BROKER", "RACK", "ROLE", "END-OFFSET", "LAG", "SIZE=sizeBytes", "SINCE=outOfSyncMs", "CAUSE", "DIRECTORY")
                 .alignRight("END-OFFSET", "LAG", "SIZE", "SINCE");
         for (ReplicaStatus replica : partition.replicas()) {
-            table.add(
+            Row row = table.add(
                     replica.brokerId(),
-                    replica.rack().orElse(Cells.NONE),
+                    replica.rack().orElse(null),
                     role(registration, replica.brokerId()),
                     Cells.number(replica.endOffset()),
                     Cells.number(replica.lag()),
-                    replica.bytes().isPresent() ? Cells.bytes(replica.bytes().getAsLong()) : Cells.UNKNOWN,
+                    replica.bytes().isPresent() ? Cells.size(replica.bytes().getAsLong()) : Cell.UNKNOWN,
                     Cells.since(replica),
                     Cells.cause(replica),
-                    replica.directory().orElse(Cells.UNKNOWN));
+                    replica.directory().map(Cell::of).orElse(Cell.UNKNOWN));
+            Cells.explained(row, replica);
         }
-        return partition.partition() + ": " + Cells.name(partition.state()) + ", min ISR " + partition.minIsr()
+        String text = partition.partition() + ": " + Cells.name(partition.state()) + ", min ISR " + partition.minIsr()
                 + ", preferred leader " + registration.preferredReplica() + ", leader epoch " + registration.leaderEpoch
-                + consequence(partition.state()) + "\n\n" + table.draw()
+                + consequence(partition.state()) + "\n\n" + table.text()
                 + Advice.text(partition.replicas(), unanswered);
+        return new Details()
+                .print(text)
+                .with("topic", partition.partition().topic())
+                .with("partition", partition.partition().partition())
+                .with("state", Cells.name(partition.state()))
+                .with("minIsr", partition.minIsr())
+                .with("preferredLeader", registration.preferredReplica())
+                .with("leaderEpoch", registration.leaderEpoch)
+                .with("replicas", table)
+                .withNotes(Advice.missing(unanswered));
     }
 
     private static String role(PartitionRegistration registration, int id) {

@@ -4,8 +4,10 @@ import io.gregor.internal.replication.Reassignment;
 import io.gregor.internal.replication.Reassignment.Copy;
 import io.gregor.internal.replication.Reassignment.Progress;
 import io.gregor.internal.replication.ReplicationView;
-import io.gregor.shell.internal.DurationText;
-import io.gregor.shell.internal.Table;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.DurationText;
+import io.gregor.shell.internal.output.Row;
+import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,26 +23,22 @@ public final class ReassignmentText {
     private ReassignmentText() {}
 
     /** One row for each copy, and the total of the rows that match the filters. */
-    public static String list(ReplicationView.Report<Reassignment> report, List<String> filters) {
-        Table table = new Table("TOPIC", "PART", "FROM", "TO", "BROKER", "PROGRESS", "SIZE", "RATE", "LEFT", "CAUSE")
+    public static Table list(ReplicationView.Report<Reassignment> report, List<String> filters) {
+        Table table = new Table("TOPIC", "PART=partition", "FROM", "TO", "BROKER", "PROGRESS=progressPercent", "SIZE=sizeBytes", "RATE=bytesPerSecond", "LEFT=leftMs", "CAUSE")
                 .alignRight("SIZE", "RATE", "LEFT");
-        Predicate<Object[]> filter = table.filter(filters);
+        Predicate<Row> filter = table.filter(filters);
         if (report.rows().isEmpty()) {
-            return "no reassignment is in progress";
+            return table.ifEmpty("no reassignment is in progress");
         }
         List<Copy> shown = new ArrayList<>();
         for (Reassignment reassignment : report.rows()) {
             for (Copy copy : reassignment.copies()) {
-                Object[] row = row(reassignment, copy);
-                if (filter.test(row)) {
-                    table.add(row);
+                if (filter.test(Cells.explained(table.add(row(reassignment, copy)), copy.replica()))) {
                     shown.add(copy);
                 }
             }
         }
-        return table.draw()
-                + total(shown)
-                + Advice.text(shown.stream().map(Copy::replica).toList(), report.unanswered());
+        return table.matching(filters).withFooter(total(shown) + Advice.text(shown.stream().map(Copy::replica).toList(), report.unanswered())).withNotes(Advice.missing(report.unanswered()));
     }
 
     private static Object[] row(Reassignment reassignment, Copy copy) {
@@ -49,13 +47,13 @@ public final class ReassignmentText {
         return new Object[] {
             reassignment.partition().topic(),
             reassignment.partition().partition(),
-            Cells.ids(reassignment.from().stream().sorted().toList()),
-            Cells.ids(reassignment.to()),
+            Cell.list(reassignment.from().stream().sorted().toList()),
+            Cell.list(reassignment.to()),
             copy.replica().brokerId(),
-            isDone ? bar(100) : progress.map(known -> bar(percent(known))).orElse(Cells.UNKNOWN),
-            progress.map(known -> Cells.bytes(known.totalBytes())).orElse(Cells.UNKNOWN),
-            isDone ? Cells.NONE : progress.map(ReassignmentText::rate).orElse(Cells.UNKNOWN),
-            isDone ? "done" : progress.map(known -> time(known.leftMs())).orElse(Cells.UNKNOWN),
+            isDone ? bar(100) : progress.map(known -> bar(percent(known))).orElse(Cell.UNKNOWN),
+            progress.map(known -> Cells.size(known.totalBytes())).orElse(Cell.UNKNOWN),
+            isDone ? Cell.NONE : progress.map(ReassignmentText::rate).orElse(Cell.UNKNOWN),
+            isDone ? new Cell("done", 0) : progress.map(known -> time(known.leftMs())).orElse(Cell.UNKNOWN),
             Cells.cause(copy.replica())
         };
     }
@@ -87,16 +85,17 @@ public final class ReassignmentText {
         return (int) Math.min(99, 100 * progress.copiedBytes() / Math.max(1, progress.totalBytes()));
     }
 
-    private static String bar(int percent) {
+    private static Cell bar(int percent) {
         int filled = percent * BAR_WIDTH / 100;
-        return String.format(Locale.ROOT, "[%s%s] %3d%%", "#".repeat(filled), ".".repeat(BAR_WIDTH - filled), percent);
+        String bar = "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled);
+        return new Cell(String.format(Locale.ROOT, "[%s] %3d%%", bar, percent), percent);
     }
 
-    private static String rate(Progress progress) {
-        return Cells.bytes(progress.bytesPerSecond()) + "/s";
+    private static Cell rate(Progress progress) {
+        return new Cell(Cells.bytes(progress.bytesPerSecond()) + "/s", progress.bytesPerSecond());
     }
 
-    private static String time(OptionalLong ms) {
-        return ms.isPresent() ? DurationText.text(Math.max(SECOND_MS, ms.getAsLong())) : Cells.UNKNOWN;
+    private static Cell time(OptionalLong ms) {
+        return ms.isPresent() ? new Cell(DurationText.text(Math.max(SECOND_MS, ms.getAsLong())), ms.getAsLong()) : Cell.UNKNOWN;
     }
 }

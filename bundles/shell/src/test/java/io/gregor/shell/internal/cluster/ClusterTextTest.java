@@ -52,7 +52,7 @@ class ClusterTextTest {
     void namesTheNodesWhoseChangesAreMissing() {
         ClusterJournalText text = new ClusterJournalText(List.of(journal(1), failed(2, Role.BROKER, Kind.UNREACHABLE)));
 
-        assertThat(text.list(List.of("door=admin"))).endsWith("(none)\n\nnot listed: node 2: why");
+        assertThat(text.list(List.of("door=admin")).text()).endsWith("(none)\n\nnot listed: node 2: why");
         assertThatThrownBy(() -> text.details(1, 2)).hasMessage("node 2: why");
         assertThatThrownBy(() -> text.details(1, 3)).hasMessage("no node=3, node:list shows them");
     }
@@ -66,7 +66,7 @@ class ClusterTextTest {
                         failed(4, Role.CONTROLLER, Kind.UNSUPPORTED),
                         failed(5, Role.CONTROLLER, Kind.UNSUPPORTED)),
                 OptionalInt.of(5),
-                List.of());
+                List.of()).text();
 
         assertThat(text.replaceAll(" +", " "))
                 .contains(
@@ -79,7 +79,7 @@ class ClusterTextTest {
     @SafeVarargs
     @SuppressWarnings("varargs")
     private static String list(Answer<List<JournalEntry>>... journals) {
-        return new ClusterJournalText(List.of(journals)).list(List.of()).replaceAll(" +", " ");
+        return new ClusterJournalText(List.of(journals)).list(List.of()).text().replaceAll(" +", " ");
     }
 
     private static <T> Answer<T> failed(int id, Role role, Kind kind) {

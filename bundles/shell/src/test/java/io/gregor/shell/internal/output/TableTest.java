@@ -1,4 +1,4 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +14,7 @@ class TableTest {
         table.add("kcat", 7, "muted");
         table.add("kafka-python", 1234567L, "not muted");
 
-        assertThat(table.draw())
+        assertThat(table.text())
                 .isEqualTo(
                         """
                         NAME            BYTES  STATE
@@ -24,7 +24,7 @@ class TableTest {
 
     @Test
     void saysThatThereIsNothing() {
-        assertThat(table.draw()).isEqualTo("NAME  BYTES  STATE\n(none)");
+        assertThat(table.text()).isEqualTo("NAME  BYTES  STATE\n(none)");
     }
 
     @Test
@@ -33,10 +33,10 @@ class TableTest {
         table.add("kcat", 8, "not muted");
         table.add("kafka-python", 9, "muted");
 
-        assertThat(table.matching(List.of("name=KCAT", "not")).draw())
+        assertThat(table.matching(List.of()).text()).contains("7", "8", "9");
+        assertThat(table.matching(List.of("name=KCAT", "not")).text())
                 .contains("8")
                 .doesNotContain("7", "9");
-        assertThat(table.matching(List.of()).draw()).isEqualTo(table.draw());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.output;
 
 /** Formats a duration in its two largest units. Immutable. */
 public final class DurationText {

@@ -1,0 +1,35 @@
+package io.gregor.shell;
+
+import io.gregor.internal.shell.Commands;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.CommandRunner;
+import io.gregor.shell.internal.RegisteredCommands;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.felix.service.command.CommandProcessor;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Runs commands for other bundles, such as the console in the browser. Immutable. */
+@Component
+public final class CommandService implements Commands {
+    private final CommandRunner runner;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public CommandService(@Reference CommandProcessor processor, BundleContext bundle) {
+        this.runner = new CommandRunner(processor, new RegisteredCommands(bundle));
+    }
+
+    @Override
+    public Commands.Result run(String user, String source, List<String> words) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int status = runner.runWords(words, new Caller(user, source), output, errors);
+        return new Commands.Result(
+                status, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
+    }
+}

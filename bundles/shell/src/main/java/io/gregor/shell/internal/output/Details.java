@@ -1,0 +1,73 @@
+package io.gregor.shell.internal.output;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One thing with named values: an object in JSON. Owned by the thread that runs the command. */
+public final class Details implements Output {
+    private final List<String> lines = new ArrayList<>();
+    private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private final int labelWidth;
+
+    /** Details without labelled lines. */
+    public Details() {
+        this(0);
+    }
+
+    /** Details whose labels are padded to this width. */
+    public Details(int labelWidth) {
+        this.labelWidth = labelWidth;
+    }
+
+    /** The result of a command that has one thing to say. */
+    public static Details message(String text) {
+        return new Details().print(text).with("message", text);
+    }
+
+    /** Adds a value to both forms: with a label to the text, and with a name to JSON. */
+    public Details add(String label, String name, @Nullable Object value) {
+        return line(label, Cell.of(value).text()).with(name, value);
+    }
+
+    /** Adds a labelled line to the text. */
+    public Details line(String label, String text) {
+        return print(label + " ".repeat(Math.max(0, labelWidth - label.length())) + "  " + Printable.of(text));
+    }
+
+    /** Adds lines to the text. */
+    public Details print(String text) {
+        lines.add(text);
+        return this;
+    }
+
+    /** Adds a value to JSON. */
+    public Details with(String name, @Nullable Object value) {
+        values.put(name, value);
+        return this;
+    }
+
+    /** Adds {@link #notes}. */
+    public Details withNotes(List<String> more) {
+        notes.addAll(more);
+        return this;
+    }
+
+    @Override
+    public String text() {
+        return String.join("\n", lines).stripTrailing();
+    }
+
+    @Override
+    public Object data() {
+        return values;
+    }
+
+    @Override
+    public List<String> notes() {
+        return notes;
+    }
+}

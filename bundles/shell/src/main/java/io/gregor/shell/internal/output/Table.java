@@ -1,0 +1,207 @@
+package io.gregor.shell.internal.output;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows with named columns: an array of objects in JSON. In the text, numbers are aligned right and the rest left. Owned
+ * by the thread that runs the command.
+ */
+public final class Table implements Output {
+    /** The {@code Arguments} of a command that passes them to {@link #matching}. */
+    public static final String FILTERS = "[FILTER...]: column=text, column~substring, or a substring of any column";
+
+    private static final String GAP = "  ";
+    private static final Pattern FILTER = Pattern.compile("([A-Za-z-]+)([=~])(.*)");
+    private static final Pattern NEXT_WORD = Pattern.compile("[- ](.)");
+
+    private final List<String> headings = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
+    private final Set<String> alignedRight = new HashSet<>();
+    private final Set<String> withText = new HashSet<>();
+    private List<String> notes = List.of();
+    private String footer = "";
+    private String textIfEmpty = "";
+    private String field = "";
+
+    /**
+     * A table without rows.
+     *
+     * @param columns each is a heading such as {@code LAST-API}, which is {@code lastApi} in JSON, or both, such as
+     *     {@code IN=bytesIn}
+     */
+    public Table(String... columns) {
+        for (String column : columns) {
+            String[] parts = column.split("=", 2);
+            headings.add(parts[0]);
+            names.add(parts.length == 2 ? parts[1] : camelCase(column));
+        }
+    }
+
+    private static String camelCase(String heading) {
+        return NEXT_WORD
+                .matcher(heading.toLowerCase(Locale.ROOT))
+                .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    /** Aligns these columns right although they contain text, such as a unit. Returns this table. */
+    public Table alignRight(String... columns) {
+        alignedRight.addAll(List.of(columns));
+        return this;
+    }
+
+    /** Appends a text to the last line of the table. Returns this table. */
+    public Table withFooter(String text) {
+        footer = text;
+        return this;
+    }
+
+    /** Sets the {@link #notes}, which the footer should have too. Returns this table. */
+    public Table withNotes(List<String> lines) {
+        notes = lines;
+        return this;
+    }
+
+    /** Sets a text that replaces a table without rows. Returns this table. */
+    public Table ifEmpty(String text) {
+        textIfEmpty = text;
+        return this;
+    }
+
+    /** Makes the JSON an object with the rows in this field, for a {@code :show} command. Returns this table. */
+    public Table inField(String name) {
+        field = name;
+        return this;
+    }
+
+    /** Adds a row with a plain value or a {@link Cell} for each column. */
+    public Row add(@Nullable Object... cells) {
+        if (cells.length != headings.size()) {
+            throw new IllegalArgumentException("cells=" + cells.length + " must be columns=" + headings.size());
+        }
+        Row row = new Row(Arrays.stream(cells).map(Cell::of).toList());
+        for (int i = 0; i < cells.length; i++) {
+            row.with(names.get(i), cells[i]);
+            if (!(cells[i] instanceof Number)) {
+                withText.add(headings.get(i));
+            }
+        }
+        rows.add(row);
+        return row;
+    }
+
+    /**
+     * Keeps the rows that fit all filters: {@code column=text} is the whole cell, {@code column~text} a part of it, a
+     * text alone a part of any cell; case does not matter. Returns this table.
+     *
+     * @throws IllegalArgumentException if a filter names a column that is not there
+     */
+    public Table matching(List<String> filters) {
+        rows.removeIf(filter(filters).negate());
+        return this;
+    }
+
+    /** The test that {@link #matching} applies to each row. */
+    public Predicate<Row> filter(List<String> filters) {
+        return filters.stream().map(this::predicate).reduce(row -> true, Predicate::and);
+    }
+
+    private Predicate<Row> predicate(String filter) {
+        Matcher parts = FILTER.matcher(filter);
+        if (!parts.matches()) {
+            return row -> IntStream.range(0, headings.size()).anyMatch(i -> contains(row.text(i), filter));
+        }
+        int column = headings.indexOf(parts.group(1).toUpperCase(Locale.ROOT));
+        if (column < 0) {
+            throw unknownColumn("filter=" + filter);
+        }
+        String text = parts.group(3);
+        return parts.group(2).equals("=")
+                ? row -> row.text(column).equalsIgnoreCase(text)
+                : row -> contains(row.text(column), text);
+    }
+
+    private static boolean contains(String cell, String part) {
+        return cell.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+    }
+
+    private IllegalArgumentException unknownColumn(String argument) {
+        return new IllegalArgumentException("unknown column in " + argument + ", there are "
+                + String.join(", ", headings).toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Sorts by the raw values of a column. Equal rows keep their order.
+     *
+     * @param column a heading, or a name in JSON
+     * @throws IllegalArgumentException if the rows have no such column
+     */
+    public void sort(String column, boolean isDescending) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        int heading = headings.indexOf(column.toUpperCase(Locale.ROOT));
+        String name = heading >= 0
+                ? names.get(heading)
+                : rows.get(0).values().keySet().stream()
+                        .filter(column::equalsIgnoreCase)
+                        .findFirst()
+                        .orElseThrow(() -> unknownColumn("sort=" + column));
+        rows.sort(Row.by(name, isDescending));
+    }
+
+    /** Keeps the first rows. */
+    public void cut(int count) {
+        rows.subList(Math.min(count, rows.size()), rows.size()).clear();
+    }
+
+    @Override
+    public Object data() {
+        List<?> objects = rows.stream().map(Row::values).toList();
+        return field.isEmpty() ? objects : Map.of(field, objects);
+    }
+
+    @Override
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** Draws the table; without rows it is the headings and {@code (none)}. */
+    @Override
+    public String text() {
+        if (rows.isEmpty()) {
+            return textIfEmpty.isEmpty() ? String.join(GAP, headings) + "\n(none)" + footer : textIfEmpty;
+        }
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(headings);
+        rows.forEach(row -> lines.add(IntStream.range(0, headings.size())
+                .mapToObj(i -> Printable.of(row.text(i)))
+                .toList()));
+        int[] widths = new int[headings.size()];
+        lines.forEach(cells -> Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
+        return lines.stream().map(cells -> line(cells, widths)).collect(Collectors.joining("\n")) + footer;
+    }
+
+    private String line(List<String> cells, int[] widths) {
+        StringJoiner line = new StringJoiner(GAP);
+        for (int i = 0; i < widths.length; i++) {
+            String padding = " ".repeat(widths[i] - cells.get(i).length());
+            boolean isRight = alignedRight.contains(headings.get(i)) || !withText.contains(headings.get(i));
+            line.add(isRight ? padding + cells.get(i) : cells.get(i) + padding);
+        }
+        return line.toString().stripTrailing();
+    }
+}
