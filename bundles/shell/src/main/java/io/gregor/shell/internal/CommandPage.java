@@ -1,6 +1,8 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.Table;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -43,6 +45,11 @@ public record CommandPage(String scope, String function, String example, List<Me
     /** Whether a method is declared to return this kind of {@link Output}, or any. */
     boolean mayReturn(Class<? extends Output> kind) {
         return methods.stream().map(Method::getReturnType).anyMatch(type -> type == kind || type == Output.class);
+    }
+
+    /** Whether it is one of Gregor's commands that change nothing, and that {@code gregor shell} can repeat. */
+    boolean isWatchable() {
+        return function.matches("list|show|lag|read") && (mayReturn(Table.class) || mayReturn(Details.class));
     }
 
     /** The name to type. */

@@ -18,6 +18,9 @@ final class OutputOptions {
     private static final String SORT = "[--sort [-]COLUMN]: sorts by the raw values; - puts the largest first";
     private static final String TOP = "[--top N]: only the first N rows";
 
+    /** The client takes this one out and repeats the command, so that no worker waits. */
+    private static final String WATCH = "[--watch [INTERVAL]]: repeats it every 2s, or as given (500ms, 10s, 1m)";
+
     private final CommandPage page;
     private final List<Object> others = new ArrayList<>();
     private boolean isJson;
@@ -50,10 +53,16 @@ final class OutputOptions {
 
     /** The help for those that a command takes. */
     static List<String> help(CommandPage page) {
+        List<String> lines = new ArrayList<>();
         if (page.mayReturn(Table.class)) {
-            return List.of(FORMAT, SORT, TOP);
+            lines.addAll(List.of(FORMAT, SORT, TOP));
+        } else if (page.mayReturn(Details.class)) {
+            lines.add(FORMAT);
         }
-        return page.mayReturn(Details.class) ? List.of(FORMAT) : List.of();
+        if (page.isWatchable()) {
+            lines.add(WATCH);
+        }
+        return lines;
     }
 
     private boolean isOwn(String option) {

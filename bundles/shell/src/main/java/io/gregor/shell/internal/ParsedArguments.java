@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** The positional arguments and options of a command. Owned by the thread that runs the command. */
 public final class ParsedArguments {
@@ -53,6 +55,28 @@ public final class ParsedArguments {
     /** The value of an option that may be given once. */
     public Optional<String> value(String option) {
         return values(option).stream().findFirst();
+    }
+
+    /**
+     * The number of an option that may be given once.
+     *
+     * @throws UsageException if it is no number, or not within these limits
+     */
+    public OptionalLong longNumber(String option, long least, long most) {
+        Optional<String> typed = value(option);
+        if (typed.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        return typed.filter(word -> word.matches("\\d{1,18}"))
+                .map(Long::valueOf)
+                .filter(number -> number >= least && number <= most)
+                .map(OptionalLong::of)
+                .orElseThrow(() -> new UsageException(option.substring(2) + "=" + typed.get() + " must be a number from " + least + " to " + most));
+    }
+
+    /** As {@link #longNumber}. */
+    public OptionalInt number(String option, int least, int most) {
+        return longNumber(option, least, most).stream().mapToInt(Math::toIntExact).findFirst();
     }
 
     /** All values of an option, in order. */

@@ -29,8 +29,7 @@ public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
                 .map(failure -> "not listed: " + failure.getMessage())
                 .toList();
         return JournalText.matching(table, filters)
-                .withFooter(notes.isEmpty() ? "" : "\n\n" + String.join("\n", notes))
-                .withNotes(notes);
+                .withNotesBelow(notes);
     }
 
     /** Shows one change of one node. */

@@ -75,6 +75,11 @@ public final class Table implements Output {
         return this;
     }
 
+    /** Sets the {@link #notes}, and makes them the footer. Returns this table. */
+    public Table withNotesBelow(List<String> lines) {
+        return withNotes(lines).withFooter(lines.isEmpty() ? "" : "\n\n" + String.join("\n", lines));
+    }
+
     /** Sets a text that replaces a table without rows. Returns this table. */
     public Table ifEmpty(String text) {
         textIfEmpty = text;
@@ -161,6 +166,17 @@ public final class Table implements Output {
                         .findFirst()
                         .orElseThrow(() -> unknownColumn("sort=" + column));
         rows.sort(Row.by(name, isDescending));
+    }
+
+    /** The headings of the columns. */
+    public List<String> headings() {
+        return List.copyOf(headings);
+    }
+
+    /** The cells below a heading; none if there is no such column. */
+    public List<String> texts(String heading) {
+        int column = headings.indexOf(heading);
+        return column < 0 ? List.of() : rows.stream().map(row -> row.text(column)).toList();
     }
 
     /** Keeps the first rows. */

@@ -1,0 +1,37 @@
+package io.gregor.shell;
+
+import io.gregor.internal.metadata.BrokerClients;
+import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.internal.node.EngineThread;
+import io.gregor.shell.internal.topic.BrokerCalls;
+import java.util.function.Function;
+import org.apache.kafka.common.utils.Time;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Connects a command to the brokers of the cluster for the time that it runs. Shared: any thread. */
+@Component(service = ClusterAccess.class)
+public final class ClusterAccess {
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable BrokerClients clients;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, target = "(role=broker)")
+    volatile @Nullable ServedMetadata metadata;
+
+    <T> T with(Function<BrokerCalls, T> work) {
+        BrokerClients brokers = clients;
+        ServedMetadata served = metadata;
+        if (brokers == null || served == null) {
+            throw new IllegalArgumentException(
+                    "brokers cannot be asked: this node has no broker that is ready, run the command on a broker");
+        }
+        return EngineThread.call(() -> {
+            try (BrokerCalls calls = new BrokerCalls(brokers.openQuiet("shell"), brokers.listener().value(), served.image(), Time.SYSTEM)) {
+                return work.apply(calls);
+            }
+        });
+    }
+}

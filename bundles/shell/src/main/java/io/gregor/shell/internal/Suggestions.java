@@ -1,0 +1,146 @@
+package io.gregor.shell.internal;
+
+import io.gregor.shell.internal.output.Printable;
+import io.gregor.shell.internal.output.Table;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the words that can follow on a command line. Options come from a command's help. Names come from the tables of the
+ * commands that list them. Owned by the thread that runs the command.
+ */
+public final class Suggestions {
+    /** A column of the table that a command returns. */
+    private record Source(String column, List<String> command) {
+        Source(String column, String... command) {
+            this(column, List.of(command));
+        }
+    }
+
+    private static final Source TOPICS = new Source("TOPIC", "topic:list");
+    private static final Source GROUPS = new Source("GROUP", "group:list");
+    private static final Source LISTENERS = new Source("LISTENER", "listener:list");
+    private static final Source PLUGINS = new Source("NAME", "plugin:list");
+    private static final Source KEYS = new Source("KEY", "config:show", ".");
+
+    /** By an argument's form, or by scope and form. */
+    private static final Map<String, Source> SOURCES = Map.ofEntries(
+            Map.entry("TOPIC", TOPICS),
+            Map.entry("topic FILTER", TOPICS),
+            Map.entry("group FILTER", GROUPS),
+            Map.entry("LISTENER", LISTENERS),
+            Map.entry("listener NAME", LISTENERS),
+            Map.entry("PLUGIN", PLUGINS),
+            Map.entry("plugin NAME", PLUGINS),
+            Map.entry("config KEY", KEYS),
+            Map.entry("config KEY=VALUE", KEYS),
+            Map.entry("filter NAME", new Source("FILTER", "filter:list")),
+            Map.entry("CONNECTION", new Source("CONNECTION", "connection:list")),
+            Map.entry("CHANGE", new Source("CHANGE", "change:list", "--local")),
+            Map.entry("ROLE", new Source("ROLE", "queue:show")),
+            Map.entry("LOGGER", new Source("LOGGER", "log:level")));
+
+    private static final Map<String, List<String>> VALUES = Map.of(
+            "-o", List.of("json", "text"),
+            "--output", List.of("json", "text"),
+            "--protocol", List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
+            "LEVEL", List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "unset"));
+
+    private final CommandNames names;
+    private final CommandPages pages;
+    private final Function<List<String>, Optional<Table>> tables;
+
+    /** Takes the tables from a function that runs a command. */
+    public Suggestions(CommandNames names, CommandPages pages, Function<List<String>, Optional<Table>> tables) {
+        this.names = names;
+        this.pages = pages;
+        this.tables = tables;
+    }
+
+    /** Returns what the last of the words can become. A name with a control character is never among them. */
+    public List<String> of(List<String> words) {
+        String begun = words.get(words.size() - 1);
+        return candidates(words.subList(0, words.size() - 1), begun)
+                .filter(word -> word.startsWith(begun) && !word.isEmpty() && word.equals(Printable.of(word)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Stream<String> candidates(List<String> before, String begun) {
+        if (before.isEmpty() || before.equals(List.of("help"))) {
+            return Stream.concat(Stream.of("help"), names.startingWith(begun).stream());
+        }
+        return pages.matching(before.get(0)::equalsIgnoreCase).stream().limit(1).flatMap(page -> after(page, before, begun));
+    }
+
+    private Stream<String> after(CommandPage page, List<String> before, String begun) {
+        List<String> forms = Stream.concat(
+                        page.usages().stream().flatMap(usage -> usage.arguments().stream()),
+                        OutputOptions.help(page).stream().map(Syntax::form))
+                .map(form -> form.replaceAll("[\\[\\].]", ""))
+                .toList();
+        Predicate<String> takesValue = word -> word.equals("--output") || forms.stream().anyMatch(form -> form.startsWith(word + " "));
+        String previous = before.get(before.size() - 1);
+        if (previous.equals("--sort")) {
+            return columns(page).map(column -> begun.startsWith("-") ? "-" + column : column);
+        }
+        if (takesValue.test(previous)) {
+            return VALUES.getOrDefault(previous, List.of()).stream();
+        }
+        if (begun.startsWith("-")) {
+            Stream<String> options = forms.stream().filter(form -> form.startsWith("-")).flatMap(form -> Stream.of(form.split(" ", 2)[0].split("\\|")));
+            return Stream.concat(options, Stream.of("--help"));
+        }
+        long place = IntStream.range(1, before.size())
+                .filter(i -> !Syntax.isOption(before.get(i)) && !takesValue.test(before.get(i - 1)))
+                .count();
+        return form(page, (int) place).stream().flatMap(form -> argument(page, form, begun));
+    }
+
+    /** The form of the positional argument at a place, without its brackets and dots. */
+    private static Optional<String> form(CommandPage page, int place) {
+        List<String> plain = page.usages().stream()
+                .flatMap(usage -> usage.arguments().stream())
+                .filter(form -> !form.startsWith("[-"))
+                .toList();
+        return IntStream.range(0, plain.size())
+                .filter(i -> i == place || (i < place && plain.get(i).contains("...")))
+                .mapToObj(i -> plain.get(i).replaceAll("[\\[\\].]", ""))
+                .findFirst();
+    }
+
+    private Stream<String> argument(CommandPage page, String form, String begun) {
+        Source source = SOURCES.getOrDefault(page.scope() + " " + form, SOURCES.get(form));
+        if (form.equals("FILTER") && page.isWatchable() && (source == null || begun.contains("="))) {
+            return filters(page, begun);
+        }
+        if (source == null || page.function().equals("add")) {
+            return VALUES.getOrDefault(form, List.of()).stream();
+        }
+        return cells(source).map(name -> form.contains("=") ? name + "=" : name);
+    }
+
+    private Stream<String> filters(CommandPage page, String begun) {
+        if (!begun.contains("=")) {
+            return columns(page).map(column -> column + "=");
+        }
+        String column = begun.substring(0, begun.indexOf('='));
+        return cells(new Source(column.toUpperCase(Locale.ROOT), page.name())).map(cell -> column + "=" + cell);
+    }
+
+    private Stream<String> columns(CommandPage page) {
+        Optional<Table> table = page.isWatchable() ? tables.apply(List.of(page.name())) : Optional.empty();
+        return table.stream().flatMap(found -> found.headings().stream()).map(heading -> heading.toLowerCase(Locale.ROOT));
+    }
+
+    private Stream<String> cells(Source source) {
+        return tables.apply(source.command()).stream().flatMap(table -> table.texts(source.column()).stream());
+    }
+}

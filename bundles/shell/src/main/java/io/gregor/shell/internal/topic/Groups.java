@@ -1,0 +1,81 @@
+package io.gregor.shell.internal.topic;
+
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Table;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/** The tables of {@code group:list} and {@code group:lag}. Owned by the thread that runs the command. */
+public final class Groups {
+    private final BrokerCalls calls;
+    private final Collection<Group> groups;
+    private final Map<TopicPartition, Long> ends;
+
+    /** Asks the coordinators, and then the leaders, so that no committed offset is newer than its end offset. */
+    public Groups(BrokerCalls calls) {
+        this.calls = calls;
+        this.groups = GroupSurvey.ask(calls);
+        this.ends = Offsets.end(calls, groups.stream().flatMap(group -> group.partitions().stream()).collect(Collectors.toSet()));
+    }
+
+    /** A row for each group. */
+    public Table list() {
+        Table table = new Table("GROUP", "TYPE", "STATE", "MEMBERS", "COORDINATOR", "LAG", "TOPICS").alignRight("MEMBERS", "LAG");
+        for (Group group : groups) {
+            table.add(
+                            group.id(),
+                            group.type(),
+                            group.listed.groupState(),
+                            group.members,
+                            group.coordinator,
+                            totalLag(group),
+                            Cell.list(group.partitions().stream().map(TopicPartition::topic).distinct().toList()))
+                    .with("protocol", Cell.orNone(group.listed.protocolType()));
+        }
+        return calls.withNotes(table);
+    }
+
+    /** A row for each partition of each group. */
+    public Table lag() {
+        Table table = new Table("GROUP", "TOPIC", "PART=partition", "COMMITTED=committedOffset", "END=endOffset", "LAG", "CLIENT-ID", "HOST")
+                .alignRight("COMMITTED", "END", "LAG");
+        for (Group group : groups) {
+            for (TopicPartition partition : group.partitions()) {
+                Optional<Group.Owner> owner = Optional.ofNullable(group.owners.get(partition));
+                table.add(
+                        group.id(),
+                        partition.topic(),
+                        partition.partition(),
+                        group.committed.get(partition),
+                        ends.containsKey(partition) ? ends.get(partition) : Cell.UNKNOWN,
+                        lag(group, partition),
+                        owner.map(Group.Owner::clientId).orElse(null),
+                        owner.map(one -> one.host().replaceFirst("^/", "")).orElse(null));
+            }
+        }
+        return calls.withNotes(table);
+    }
+
+    private Cell lag(Group group, TopicPartition partition) {
+        Long committed = group.committed.get(partition);
+        Long end = ends.get(partition);
+        if (committed == null) {
+            return Cell.NONE;
+        }
+        return end == null ? Cell.UNKNOWN : Cell.of(Math.max(0, end - committed));
+    }
+
+    private Cell totalLag(Group group) {
+        long sum = 0;
+        for (TopicPartition partition : group.committed.keySet()) {
+            if (!(lag(group, partition).value() instanceof Long lag)) {
+                return Cell.UNKNOWN;
+            }
+            sum += lag;
+        }
+        return group.committed.isEmpty() ? Cell.NONE : Cell.of(sum);
+    }
+}

@@ -1,0 +1,46 @@
+package io.gregor.shell.internal.topic;
+
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.StringJoiner;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.utils.Utils;
+
+/** What {@code topic:read} keeps of a record. Immutable. */
+record ShownRecord(int partition, long offset, long timeMs, Payload key, Payload value, Cell headers) {
+    private static final int PAYLOAD_BYTES = 8 * 1024;
+    private static final int HEADER_BYTES = 256;
+    private static final int HEADERS = 32;
+
+    static ShownRecord of(int partition, Record record) {
+        StringJoiner text = new StringJoiner(" ").setEmptyValue("-");
+        List<Details> headers = new ArrayList<>();
+        Arrays.stream(record.headers()).limit(HEADERS).forEach(header -> {
+            String key = header.key().substring(0, Math.min(HEADER_BYTES, header.key().length()));
+            Payload value = Payload.of(Utils.wrapNullable(header.value()), HEADER_BYTES);
+            text.add(key + "=" + value.cell());
+            headers.add(new Details().with("key", key).with("value", value.cell()).with("valueEncoding", value.encoding()));
+        });
+        return new ShownRecord(
+                partition,
+                record.offset(),
+                record.timestamp(),
+                Payload.of(record.key(), PAYLOAD_BYTES),
+                Payload.of(record.value(), PAYLOAD_BYTES),
+                new Cell(text.toString(), headers));
+    }
+
+    static Table table(List<ShownRecord> records) {
+        Table table = new Table("PART=partition", "OFFSET", "TIME=timeMs", "KEY", "HEADERS", "VALUE");
+        records.forEach(one -> table.add(one.partition, one.offset, one.timeMs < 0 ? Cell.NONE : Cell.time(one.timeMs), one.key.cell(), one.headers, one.value.cell())
+                .with("keyEncoding", one.key.encoding())
+                .with("keyBytes", one.key.sizeBytes())
+                .with("valueEncoding", one.value.encoding())
+                .with("valueBytes", one.value.sizeBytes()));
+        return table;
+    }
+}

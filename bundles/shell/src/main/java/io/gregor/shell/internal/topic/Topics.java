@@ -1,0 +1,135 @@
+package io.gregor.shell.internal.topic;
+
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Printable;
+import io.gregor.shell.internal.output.Table;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
+import org.apache.kafka.common.requests.CreateTopicsResponse;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.metadata.PartitionRegistration;
+
+/** Lists and creates topics. Owned by the thread that runs the command. */
+public record Topics(BrokerCalls calls) {
+    private static final int CREATE_TIMEOUT_MS = 20_000;
+
+    /** A row for each topic, by name. */
+    public Table list() {
+        Collection<TopicImage> topics = new TreeMap<>(calls.image().topics().topicsByName()).values();
+        List<TopicPartition> all = topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
+        Map<TopicPartition, Long> first = Offsets.first(calls, all);
+        Map<TopicPartition, Long> end = Offsets.end(calls, all);
+        Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS=replicationFactor", "UNDER-REPLICATED", "OFFLINE", "RECORDS", "CONFIG")
+                .alignRight("RECORDS");
+        for (TopicImage topic : topics) {
+            Collection<PartitionRegistration> states = topic.partitions().values();
+            table.add(
+                            topic.name(),
+                            states.size(),
+                            states.stream().mapToInt(Topics::replicas).max().orElse(0),
+                            states.stream().filter(one -> one.isr.length < replicas(one)).count(),
+                            states.stream().filter(one -> !one.hasLeader()).count(),
+                            records(partitions(topic), first, end),
+                            config(topic.name()))
+                    .with("id", topic.id())
+                    .with("internal", Topic.isInternal(topic.name()));
+        }
+        return calls.withNotes(table);
+    }
+
+    /** A replica that a reassignment is adding does not count yet. */
+    private static int replicas(PartitionRegistration state) {
+        return state.replicas.length - state.addingReplicas.length;
+    }
+
+    private static Cell records(List<TopicPartition> partitions, Map<TopicPartition, Long> first, Map<TopicPartition, Long> end) {
+        long sum = 0;
+        for (TopicPartition partition : partitions) {
+            Long from = first.get(partition);
+            Long to = end.get(partition);
+            if (from == null || to == null) {
+                return Cell.UNKNOWN;
+            }
+            sum += to - from;
+        }
+        return Cell.of(sum);
+    }
+
+    private Cell config(String topic) {
+        Map<String, String> values = new TreeMap<>(calls.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        String text = values.entrySet().stream().map(String::valueOf).collect(Collectors.joining(" "));
+        return new Cell(values.isEmpty() ? "-" : text, values);
+    }
+
+    /**
+     * Creates a topic through a broker, which forwards the request to the controller.
+     */
+    public Details create(int brokerId, Wanted wanted, boolean isDryRun) {
+        CreatableTopic topic = new CreatableTopic()
+                .setName(wanted.name())
+                .setNumPartitions(wanted.partitions())
+                .setReplicationFactor((short) wanted.replicas());
+        wanted.config().forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
+        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS).setValidateOnly(isDryRun);
+        request.topics().add(topic);
+        CreatableTopicResult result = calls.call(brokerId, new CreateTopicsRequest.Builder(request), CreateTopicsResponse.class, CREATE_TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
+                .data()
+                .topics()
+                .iterator()
+                .next();
+        BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + wanted.name() + " is not created");
+        Cell partitions = known(result.numPartitions());
+        Cell replicas = known(result.replicationFactor());
+        return Details.message("topic=" + wanted.name() + " partitions=" + partitions + " replicas=" + replicas + (isDryRun ? " would be created" : " created"))
+                .with("topic", wanted.name())
+                .with("partitions", partitions)
+                .with("replicationFactor", replicas)
+                .with("dryRun", isDryRun);
+    }
+
+    /** The controller leaves the numbers out for a principal that may not describe the topic's settings. */
+    private static Cell known(int number) {
+        return number < 0 ? Cell.UNKNOWN : Cell.of(number);
+    }
+
+    /** A topic to create. A number is -1 for the cluster's default. Immutable. */
+    public record Wanted(String name, int partitions, int replicas, Map<String, String> config) {}
+
+    /** Returns a topic that has this partition, if one is named. */
+    static TopicImage find(MetadataImage image, String name, OptionalInt partition) {
+        TopicImage topic = image.topics().getTopic(name);
+        if (topic == null) {
+            throw new IllegalArgumentException("no topic=" + Printable.of(name) + ", topic:list shows all and topic:create makes one");
+        }
+        if (partition.isPresent() && !topic.partitions().containsKey(partition.getAsInt())) {
+            throw new IllegalArgumentException("partition=" + partition.getAsInt() + " must be from 0 to " + (topic.partitions().size() - 1) + " for topic=" + name);
+        }
+        return topic;
+    }
+
+    static int leader(TopicImage topic, int partition) {
+        PartitionRegistration state = topic.partitions().get(partition);
+        if (state == null || !state.hasLeader()) {
+            throw new IllegalArgumentException("partition=" + topic.name() + "-" + partition + " has no leader, replica:list --problems shows why");
+        }
+        return state.leader;
+    }
+
+    static List<TopicPartition> partitions(TopicImage topic) {
+        return topic.partitions().keySet().stream().sorted().map(number -> new TopicPartition(topic.name(), number)).toList();
+    }
+}
