@@ -29,7 +29,8 @@ public final class ClusterAccess {
                     "brokers cannot be asked: this node has no broker that is ready, run the command on a broker");
         }
         return EngineThread.call(() -> {
-            try (BrokerCalls calls = new BrokerCalls(brokers.openQuiet("shell"), brokers.listener().value(), served.image(), Time.SYSTEM)) {
+            try (BrokerCalls calls = new BrokerCalls(
+                    brokers.openQuiet("shell"), brokers.listener().value(), served.image(), Time.SYSTEM)) {
                 return work.apply(calls);
             }
         });

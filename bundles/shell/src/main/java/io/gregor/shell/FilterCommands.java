@@ -102,7 +102,9 @@ public final class FilterCommands {
     }
 
     private static Cell apis(FilterRow row) {
-        List<String> names = row.keys().stream().map(key -> ApiName.of(key, Objects.toString(key))).toList();
+        List<String> names = row.keys().stream()
+                .map(key -> ApiName.of(key, Objects.toString(key)))
+                .toList();
         return new Cell(String.join(",", names), names);
     }
 

@@ -52,7 +52,9 @@ public final class HandlerCommands {
                         Cell.orNone(row.bundle()),
                         row.others(),
                         trial(row.trial()),
-                        Cell.list(row.filters().stream().map(HandlerCommands::shortName).toList()),
+                        Cell.list(row.filters().stream()
+                                .map(HandlerCommands::shortName)
+                                .toList()),
                         row.requests(),
                         row.waiting())));
         return table.matching(filters);

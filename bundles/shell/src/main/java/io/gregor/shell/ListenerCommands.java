@@ -51,16 +51,17 @@ public final class ListenerCommands {
     @Descriptor("listeners with address, state, number of processors and connections")
     public Table list() {
         Table table = new Table("ROLE", "LISTENER", "PROTOCOL", "ADDRESS", "STATE", "PROCESSORS", "CONNECTIONS");
-        ByRole.sorted(transports).forEach((role, transport) -> transport
-                .listeners()
-                .forEach(row -> table.add(
-                        role,
-                        row.name(),
-                        row.protocol(),
-                        new Address(row.host(), row.port()),
-                        row.state(),
-                        row.processors(),
-                        row.connections()).with("host", row.host()).with("port", row.port())));
+        ByRole.sorted(transports)
+                .forEach((role, transport) -> transport.listeners().forEach(row -> table.add(
+                                role,
+                                row.name(),
+                                row.protocol(),
+                                new Address(row.host(), row.port()),
+                                row.state(),
+                                row.processors(),
+                                row.connections())
+                        .with("host", row.host())
+                        .with("port", row.port())));
         return table;
     }
 

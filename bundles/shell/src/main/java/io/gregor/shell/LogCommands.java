@@ -43,7 +43,8 @@ public final class LogCommands {
                     + " when node:show answers");
         }
         return words.find(1).isPresent()
-                ? Details.message(change(present, words.word(0), words.word(1).toUpperCase(Locale.ROOT), words.has("--dry-run")))
+                ? Details.message(
+                        change(present, words.word(0), words.word(1).toUpperCase(Locale.ROOT), words.has("--dry-run")))
                 : shown(present, words.find(0).map(List::of).orElse(List.of()));
     }
 

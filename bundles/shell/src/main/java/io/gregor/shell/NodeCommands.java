@@ -71,14 +71,18 @@ public final class NodeCommands {
     public Details show() {
         RuntimeMXBean process = ManagementFactory.getRuntimeMXBean();
         RaftManager<?> manager = raft;
-        Optional<LeaderAndEpoch> quorum = Optional.ofNullable(manager).map(one -> one.client().leaderAndEpoch());
+        Optional<LeaderAndEpoch> quorum =
+                Optional.ofNullable(manager).map(one -> one.client().leaderAndEpoch());
         List<String> logDirs = config.logDirs().stream().map(Path::toString).toList();
         return new Details(LABEL_WIDTH)
                 .add("node id", "nodeId", identity.nodeId())
                 .add("cluster id", "clusterId", identity.clusterId())
                 .add("roles", "roles", roles())
                 .with("readyRoles", ByRole.sorted(ready).keySet())
-                .add("quorum leader", "quorumLeader", quorum.map(NodeCommands::leader).orElse(NO_RAFT))
+                .add(
+                        "quorum leader",
+                        "quorumLeader",
+                        quorum.map(NodeCommands::leader).orElse(NO_RAFT))
                 .with("quorumEpoch", quorum.map(LeaderAndEpoch::epoch).orElse(null))
                 .add("home", "home", config.home())
                 .add("log dirs", "logDirs", new Cell(String.join(", ", logDirs), logDirs))
@@ -111,7 +115,8 @@ public final class NodeCommands {
 
     private Cell roles() {
         Map<String, ListenersOpen> byRole = ByRole.sorted(ready);
-        List<String> roles = config.roles().stream().map(Role::property).sorted().toList();
+        List<String> roles =
+                config.roles().stream().map(Role::property).sorted().toList();
         String text = roles.stream()
                 .map(role -> role + (byRole.containsKey(role) ? " (ready)" : " (not ready)"))
                 .collect(Collectors.joining(", "));

@@ -133,7 +133,8 @@ public final class PluginCommands {
     }
 
     private Details done(CommandSession session, String subject, CompletableFuture<Outcome> order) {
-        ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> text().states(subject), PROGRESS);
+        ProgressWaiter waiter =
+                new ProgressWaiter(ProgressWaiter.console(session), () -> text().states(subject), PROGRESS);
         Outcome outcome = waiter.until(order, "the operation continues, plugin:list and change:list show its result");
         if (!outcome.isDone()) {
             throw new IllegalArgumentException(outcome.text());

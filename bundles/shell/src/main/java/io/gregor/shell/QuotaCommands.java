@@ -82,7 +82,8 @@ public final class QuotaCommands {
 
     /** Returns the number of throttled connections and the longest remaining throttle time. */
     private static Cell throttleSummary(List<ThrottledRow> throttled) {
-        long longestMs = throttled.stream().mapToLong(ThrottledRow::remainingMs).max().orElse(0);
+        long longestMs =
+                throttled.stream().mapToLong(ThrottledRow::remainingMs).max().orElse(0);
         String text = throttled.isEmpty() ? "-" : throttled.size() + " for " + DurationText.text(longestMs);
         return new Cell(text, throttled.size());
     }

@@ -47,7 +47,10 @@ public final class RolloutCommands {
     @Descriptor("the current or last rollout of each node")
     public Table show() {
         Table table = new Table("NODE", "ROLLOUT", "CHANGE", "STATE");
-        present().states().forEach(one -> table.add(one.node(), Cell.orBlank(one.rollout()), Cell.orBlank(one.change()), one.state()));
+        present()
+                .states()
+                .forEach(one ->
+                        table.add(one.node(), Cell.orBlank(one.rollout()), Cell.orBlank(one.change()), one.state()));
         return table.inField("nodes");
     }
 

@@ -6,13 +6,9 @@ import io.gregor.shell.internal.CommandPages;
 import io.gregor.shell.internal.RegisteredCommands;
 import io.gregor.shell.internal.Suggestions;
 import io.gregor.shell.internal.Syntax;
-import io.gregor.shell.internal.output.Table;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.Function;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -20,7 +16,10 @@ import org.osgi.service.component.annotations.Component;
 
 /** Commands about the shell itself. Immutable. */
 @Component(service = ShellCommands.class, immediate = true)
-@ShellScope(scope = "shell", function = {"complete", "suggest"}, example = {"shell:complete li", "shell:suggest -- topic:read ord"})
+@ShellScope(
+        scope = "shell",
+        function = {"complete", "suggest"},
+        example = {"shell:complete li", "shell:suggest -- topic:read ord"})
 public final class ShellCommands {
     private static final Syntax SUGGEST = Syntax.of(ShellCommands.class, "shell", "suggest");
 
@@ -45,20 +44,8 @@ public final class ShellCommands {
     @Descriptor("what the last word of a command can become, one a line: commands, options and names")
     @Arguments("WORD...: the words so far, after --; the last may be empty")
     public @Nullable String suggest(CommandSession session, String... typed) {
-        List<String> found = new Suggestions(CommandNames.of(session), pages, words -> table(session, words))
-                .of(SUGGEST.read(typed).from(0));
+        List<String> found =
+                new Suggestions(session, pages).of(SUGGEST.read(typed).from(0));
         return found.isEmpty() ? null : String.join("\n", found);
-    }
-
-    /** A command that fails has no names to offer. */
-    private static Optional<Table> table(CommandSession session, List<String> words) {
-        try {
-            return session.get(words.get(0)) instanceof Function command
-                            && command.execute(session, new ArrayList<>(words.subList(1, words.size()))) instanceof Table table
-                    ? Optional.of(table)
-                    : Optional.empty();
-        } catch (Exception failed) {
-            return Optional.empty();
-        }
     }
 }

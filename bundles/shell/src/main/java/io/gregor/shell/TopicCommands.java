@@ -81,7 +81,8 @@ public final class TopicCommands {
     })
     public Details write(String... typed) {
         ParsedArguments words = WRITE.read(typed);
-        RecordWriter.Content content = new RecordWriter.Content(words.value("--key"), words.word(1), words.pairs(words.values("--header")));
+        RecordWriter.Content content =
+                new RecordWriter.Content(words.value("--key"), words.word(1), words.pairs(words.values("--header")));
         OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
         return cluster.with(calls -> new RecordWriter(calls).write(words.word(0), partition, content));
     }

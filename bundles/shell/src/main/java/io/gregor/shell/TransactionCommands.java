@@ -67,8 +67,15 @@ public final class TransactionCommands {
                 .map(ListTransactionsResponseData.TransactionState::transactionalId)
                 .sorted()
                 .toList();
-        Table table =
-                new Table("ID", "STATE", "PRODUCER", "EPOCH", "COORDINATOR", "TIME-OUT=timeoutMs", "DURATION=durationMs", "PARTITIONS");
+        Table table = new Table(
+                "ID",
+                "STATE",
+                "PRODUCER",
+                "EPOCH",
+                "COORDINATOR",
+                "TIME-OUT=timeoutMs",
+                "DURATION=durationMs",
+                "PARTITIONS");
         await(present.describe(ids)).stream()
                 .filter(one -> one.errorCode() == Errors.NONE.code())
                 .forEach(one -> table.add(

@@ -42,6 +42,7 @@ class AclCommandsTest {
 
     @Test
     void listsWhatMatches() {
+        DocumentedNames.check("acl:list", commands.list());
         assertThat(commands.list("permission=DENY").text()).contains("orders").doesNotContain("alice");
         assertThat(commands.list().text()).contains("PREFIXED", "LITERAL", "User:alice", "10.0.0.1");
     }
@@ -61,9 +62,11 @@ class AclCommandsTest {
         assertThat(commands.test(SESSION, "User:alice", "read", "topic:orders").text())
                 .isEqualTo("allowed: User:alice READ on topic:orders\n"
                         + "  by ALLOW User:alice from * READ on TOPIC PREFIXED ord");
-        assertThat(commands.test(SESSION, "User:alice", "DESCRIBE", "topic:orders").text())
+        assertThat(commands.test(SESSION, "User:alice", "DESCRIBE", "topic:orders")
+                        .text())
                 .contains("allowed: ", "by ALLOW User:alice from * READ");
-        assertThat(commands.test(SESSION, "User:alice", "READ", "topic:orders", "--host", "10.0.0.1").text())
+        assertThat(commands.test(SESSION, "User:alice", "READ", "topic:orders", "--host", "10.0.0.1")
+                        .text())
                 .isEqualTo("denied: User:alice READ on topic:orders\n"
                         + "  by DENY User:* from 10.0.0.1 ALL on TOPIC LITERAL orders");
     }
@@ -91,11 +94,14 @@ class AclCommandsTest {
         add("t", PatternType.LITERAL, "User:CN=a,OU=b", "::/64", AclOperation.READ, AclPermissionType.ALLOW);
 
         for (String host : List.of("::1", "[::1]")) {
-            assertThat(commands.test(SESSION, "User:CN=a,OU=b", "READ", "topic:t", "--host", host).text())
+            assertThat(commands.test(SESSION, "User:CN=a,OU=b", "READ", "topic:t", "--host", host)
+                            .text())
                     .contains("by ALLOW User:CN=a,OU=b from ::/64");
         }
-        assertThat(commands.test(SESSION, "User:CN=a, OU=b", "READ", "topic:t").text()).contains("matches no certificate");
-        assertThat(commands.test(SESSION, "User:bob", "READ", "topic:orders").text()).endsWith("no ACL allows it");
+        assertThat(commands.test(SESSION, "User:CN=a, OU=b", "READ", "topic:t").text())
+                .contains("matches no certificate");
+        assertThat(commands.test(SESSION, "User:bob", "READ", "topic:orders").text())
+                .endsWith("no ACL allows it");
     }
 
     private void add(

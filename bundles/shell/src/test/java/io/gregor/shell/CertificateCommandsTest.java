@@ -33,6 +33,7 @@ class CertificateCommandsTest {
         assertThat(commands.list("store=key").text())
                 .contains(" 3d01h ", " key ", " CN=a ")
                 .doesNotContain("trust");
+        DocumentedNames.check("certificate:list", commands.list());
         assertThat(commands.list("store=trust").text()).contains(" expired ", "file is gone");
     }
 

@@ -25,6 +25,7 @@ class FilterCommandsTest {
                         view(row("masking", FilterRow.State.IN, ""), row("audit", FilterRow.State.OUT, "it threw"))),
                 Map.entry(Map.of("role", "controller"), view()));
 
+        DocumentedNames.check("filter:list", commands.list());
         assertThat(commands.list().text().lines().skip(1).map(line -> line.replaceAll(" +", " ")
                         .trim()))
                 .containsExactly(

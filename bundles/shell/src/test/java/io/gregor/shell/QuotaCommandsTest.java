@@ -54,6 +54,7 @@ class QuotaCommandsTest {
                         "ip=10.0.0.1|connection_creation_rate|3|-",
                         "user=<default>|producer_byte_rate|1024|1 for 10ms",
                         "user=alice client-id=<default>|producer_byte_rate|1048576|2 for 3s");
+        DocumentedNames.check("quota:list", commands.list());
         assertThat(commands.list("entity~alice").text()).contains("1048576").doesNotContain("2048");
     }
 

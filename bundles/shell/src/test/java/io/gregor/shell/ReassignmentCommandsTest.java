@@ -8,6 +8,8 @@ import io.gregor.internal.replication.Reassignment.Copy;
 import io.gregor.internal.replication.Reassignment.Progress;
 import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.internal.replication.ReplicationView;
+import io.gregor.shell.internal.output.Json;
+import io.gregor.shell.internal.output.Table;
 import io.gregor.testing.Fake;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,10 +73,23 @@ class ReassignmentCommandsTest {
                 List.of(new Copy(replica, Optional.ofNullable(progress)))));
     }
 
+    @Test
+    void jsonHasRawValues() {
+        add(2, BEHIND, new Progress(50 * MB, 100 * MB, 2 * MB, 0));
+
+        DocumentedNames.check("reassignment:list", table());
+        assertThat(Json.of(table()))
+                .contains("\"progressPercent\":50,\"sizeBytes\":100000000,\"bytesPerSecond\":2000000,\"leftMs\":25000");
+    }
+
     private String list(String... filters) {
+        return table(filters).text().replaceAll(" +", " ");
+    }
+
+    private Table table(String... filters) {
         ReassignmentCommands commands = new ReassignmentCommands();
         commands.view =
                 Fake.of(ReplicationView.class, Map.of("reassignments", new ReplicationView.Report<>(moving, Map.of())));
-        return commands.list(filters).text().replaceAll(" +", " ");
+        return commands.list(filters);
     }
 }

@@ -31,6 +31,7 @@ class TransactionCommandsTest {
                         "ID STATE PRODUCER EPOCH COORDINATOR TIME-OUT DURATION PARTITIONS",
                         "audit CompleteCommit 17 2 5 1m00s - -",
                         "pay Ongoing 17 2 3 1m00s 1m05s bills-1,orders-0,orders-3");
+        DocumentedNames.check("transaction:list", commands.list());
         assertThat(commands.list("state=Ongoing").text()).contains("pay").doesNotContain("audit");
     }
 

@@ -27,6 +27,11 @@ final class CheckedCommand implements Function {
         this.pages = pages;
     }
 
+    /** The command itself, whose output is not rendered. */
+    Function unchecked() {
+        return command;
+    }
+
     @Override
     public Object execute(CommandSession session, List<Object> arguments) throws Exception {
         Optional<CommandPage> page =

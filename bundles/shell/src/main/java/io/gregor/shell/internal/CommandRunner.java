@@ -75,7 +75,11 @@ public final class CommandRunner implements CommandLine {
             session.put(CheckedCommand.ERRORS, err);
             int status = execute(session, call, out, err);
             // Felix's commands print their errors and return normally.
-            return status == 0 && watched.isWritten && call.arguments().get(0).strip().startsWith("felix:") ? FAILED : status;
+            return status == 0
+                            && watched.isWritten
+                            && call.arguments().get(0).strip().startsWith("felix:")
+                    ? FAILED
+                    : status;
         }
     }
 

@@ -74,7 +74,11 @@ public final class ConfigEdit {
     /** Returns the edit as a proposal for {@code LiveConfig}. */
     public Proposal proposal(Caller caller, boolean isDryRun) {
         return new Proposal(
-                caller.user(), caller.source(), scope, Collections.unmodifiableSortedMap(new TreeMap<>(values)), isDryRun);
+                caller.user(),
+                caller.source(),
+                scope,
+                Collections.unmodifiableSortedMap(new TreeMap<>(values)),
+                isDryRun);
     }
 
     /** Returns a table of the changes. */

@@ -70,8 +70,14 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
                 .add("key", "key", key)
                 .add("value", "value", shown(key, current.value(key)))
                 .add("from", "from", origin(key))
-                .add("this node", "thisNode", shown(key, Optional.ofNullable(current.ofNode().get(key))))
-                .add("all nodes", "allNodes", shown(key, Optional.ofNullable(current.ofCluster().get(key))))
+                .add(
+                        "this node",
+                        "thisNode",
+                        shown(key, Optional.ofNullable(current.ofNode().get(key))))
+                .add(
+                        "all nodes",
+                        "allNodes",
+                        shown(key, Optional.ofNullable(current.ofCluster().get(key))))
                 .add("at start", "atStart", shown(key, current.fixedValue(key)))
                 .with("notApplied", note(key))
                 .with("about", Cell.orNone(about));

@@ -107,7 +107,8 @@ public record JournalText(List<JournalEntry> entries) {
         return entries.stream()
                 .filter(entry -> number < 0 ? isLast(entry) : entry.number() == number)
                 .findFirst()
-                .map(entry -> Preview.of("undoes change " + entry.number() + "\n", changes(entry, entry.after(), entry.before())))
+                .map(entry -> Preview.of(
+                        "undoes change " + entry.number() + "\n", changes(entry, entry.after(), entry.before())))
                 .orElseGet(Preview::none);
     }
 

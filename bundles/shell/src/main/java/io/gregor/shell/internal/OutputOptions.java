@@ -77,7 +77,8 @@ final class OutputOptions {
         switch (option) {
             case "--sort" -> sort = checked("sort", value, "-?[A-Za-z].*", "a column, or -COLUMN to descend");
             case "--top" -> top = Integer.parseInt(checked("top", value, "[1-9]\\d{0,8}", "a number >= 1"));
-            default -> isJson = checked("output", value, "json|text", "json or text").equals("json");
+            default ->
+                isJson = checked("output", value, "json|text", "json or text").equals("json");
         }
     }
 

@@ -71,12 +71,15 @@ public final class ParsedArguments {
                 .map(Long::valueOf)
                 .filter(number -> number >= least && number <= most)
                 .map(OptionalLong::of)
-                .orElseThrow(() -> new UsageException(option.substring(2) + "=" + typed.get() + " must be a number from " + least + " to " + most));
+                .orElseThrow(() -> new UsageException(
+                        option.substring(2) + "=" + typed.get() + " must be a number from " + least + " to " + most));
     }
 
     /** As {@link #longNumber}. */
     public OptionalInt number(String option, int least, int most) {
-        return longNumber(option, least, most).stream().mapToInt(Math::toIntExact).findFirst();
+        return longNumber(option, least, most).stream()
+                .mapToInt(Math::toIntExact)
+                .findFirst();
     }
 
     /** All values of an option, in order. */

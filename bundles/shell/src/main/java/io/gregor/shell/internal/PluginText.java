@@ -44,18 +44,19 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         plugins.stream()
                 .sorted(Comparator.comparing(Plugin::name).thenComparing(Plugin::state))
                 .forEach(plugin -> table.add(
-                        plugin.name(),
-                        Cell.orNone(plugin.version()),
-                        state(plugin),
-                        sum(plugin, Account::requests),
-                        sum(plugin, account -> Math.max(account.errors(), account.failures())),
-                        sum(plugin, Account::filterCalls),
-                        sum(plugin, Account::filterFaults),
-                        busy(sum(plugin, account -> account.busyNs() + account.filterNs())),
-                        allocated(sum(plugin, account -> Math.max(0, account.allocatedBytes()))),
-                        Cell.time(plugin.sinceMs()),
-                        plugin.file().getFileName(),
-                        Cell.orNone(plugin.reason())).with("trial", TrialFigures.of(plugin.trial())));
+                                plugin.name(),
+                                Cell.orNone(plugin.version()),
+                                state(plugin),
+                                sum(plugin, Account::requests),
+                                sum(plugin, account -> Math.max(account.errors(), account.failures())),
+                                sum(plugin, Account::filterCalls),
+                                sum(plugin, Account::filterFaults),
+                                busy(sum(plugin, account -> account.busyNs() + account.filterNs())),
+                                allocated(sum(plugin, account -> Math.max(0, account.allocatedBytes()))),
+                                Cell.time(plugin.sinceMs()),
+                                plugin.file().getFileName(),
+                                Cell.orNone(plugin.reason()))
+                        .with("trial", TrialFigures.of(plugin.trial())));
         return table.matching(filters);
     }
 
@@ -170,7 +171,9 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
     }
 
     private static Cell mean(long ns, long count) {
-        return count == 0 ? Cell.NONE : new Cell(String.format(Locale.ROOT, "%.3fms", ns / NS_PER_MS / count), ns / NS_PER_MS / count);
+        return count == 0
+                ? Cell.NONE
+                : new Cell(String.format(Locale.ROOT, "%.3fms", ns / NS_PER_MS / count), ns / NS_PER_MS / count);
     }
 
     private static Cell allocated(long bytes) {

@@ -2,14 +2,16 @@ package io.gregor.shell.internal;
 
 import io.gregor.shell.internal.output.Printable;
 import io.gregor.shell.internal.output.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Function;
 
 /**
  * Finds the words that can follow on a command line. Options come from a command's help. Names come from the tables of the
@@ -52,15 +54,13 @@ public final class Suggestions {
             "--protocol", List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
             "LEVEL", List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "unset"));
 
-    private final CommandNames names;
+    private final CommandSession session;
     private final CommandPages pages;
-    private final Function<List<String>, Optional<Table>> tables;
 
-    /** Takes the tables from a function that runs a command. */
-    public Suggestions(CommandNames names, CommandPages pages, Function<List<String>, Optional<Table>> tables) {
-        this.names = names;
+    /** Runs the commands that list names in this session. */
+    public Suggestions(CommandSession session, CommandPages pages) {
+        this.session = session;
         this.pages = pages;
-        this.tables = tables;
     }
 
     /** Returns what the last of the words can become. A name with a control character is never among them. */
@@ -75,9 +75,11 @@ public final class Suggestions {
 
     private Stream<String> candidates(List<String> before, String begun) {
         if (before.isEmpty() || before.equals(List.of("help"))) {
-            return Stream.concat(Stream.of("help"), names.startingWith(begun).stream());
+            return Stream.concat(Stream.of("help"), CommandNames.of(session).startingWith(begun).stream());
         }
-        return pages.matching(before.get(0)::equalsIgnoreCase).stream().limit(1).flatMap(page -> after(page, before, begun));
+        return pages.matching(before.get(0)::equalsIgnoreCase).stream()
+                .limit(1)
+                .flatMap(page -> after(page, before, begun));
     }
 
     private Stream<String> after(CommandPage page, List<String> before, String begun) {
@@ -86,7 +88,8 @@ public final class Suggestions {
                         OutputOptions.help(page).stream().map(Syntax::form))
                 .map(form -> form.replaceAll("[\\[\\].]", ""))
                 .toList();
-        Predicate<String> takesValue = word -> word.equals("--output") || forms.stream().anyMatch(form -> form.startsWith(word + " "));
+        Predicate<String> takesValue =
+                word -> word.equals("--output") || forms.stream().anyMatch(form -> form.startsWith(word + " "));
         String previous = before.get(before.size() - 1);
         if (previous.equals("--sort")) {
             return columns(page).map(column -> begun.startsWith("-") ? "-" + column : column);
@@ -95,7 +98,9 @@ public final class Suggestions {
             return VALUES.getOrDefault(previous, List.of()).stream();
         }
         if (begun.startsWith("-")) {
-            Stream<String> options = forms.stream().filter(form -> form.startsWith("-")).flatMap(form -> Stream.of(form.split(" ", 2)[0].split("\\|")));
+            Stream<String> options = forms.stream()
+                    .filter(form -> form.startsWith("-"))
+                    .flatMap(form -> Stream.of(form.split(" ", 2)[0].split("\\|")));
             return Stream.concat(options, Stream.of("--help"));
         }
         long place = IntStream.range(1, before.size())
@@ -136,11 +141,27 @@ public final class Suggestions {
     }
 
     private Stream<String> columns(CommandPage page) {
-        Optional<Table> table = page.isWatchable() ? tables.apply(List.of(page.name())) : Optional.empty();
-        return table.stream().flatMap(found -> found.headings().stream()).map(heading -> heading.toLowerCase(Locale.ROOT));
+        Optional<Table> table = page.isWatchable() ? table(List.of(page.name())) : Optional.empty();
+        return table.stream()
+                .flatMap(found -> found.headings().stream())
+                .map(heading -> heading.toLowerCase(Locale.ROOT));
     }
 
     private Stream<String> cells(Source source) {
-        return tables.apply(source.command()).stream().flatMap(table -> table.texts(source.column()).stream());
+        return table(source.command()).stream().flatMap(table -> table.texts(source.column()).stream());
+    }
+
+    /** A command that fails has no names to offer. */
+    private Optional<Table> table(List<String> words) {
+        Object found = session.get(words.get(0));
+        Object bare = found instanceof CheckedCommand checked ? checked.unchecked() : found;
+        try {
+            Object result = bare instanceof Function command
+                    ? command.execute(session, new ArrayList<>(words.subList(1, words.size())))
+                    : null;
+            return result instanceof Table table ? Optional.of(table) : Optional.empty();
+        } catch (Exception failed) {
+            return Optional.empty();
+        }
     }
 }

@@ -59,7 +59,9 @@ public final class TuningTable {
         table.add(
                 role,
                 "queue size",
-                new Cell(metricsSummary.queueSize() + " of " + metricsSummary.queueCapacity(), metricsSummary.queueSize()),
+                new Cell(
+                        metricsSummary.queueSize() + " of " + metricsSummary.queueCapacity(),
+                        metricsSummary.queueSize()),
                 "not full",
                 isFull ? POOR : FINE);
         addTime(table, role, "local time p99", metricsSummary.localTimeP99Ms(), Diagnosis.LONG_LOCAL_TIME_MS);
@@ -114,8 +116,7 @@ public final class TuningTable {
     }
 
     private static void addTime(Table table, String role, String metric, double timeMs, double longMs) {
-        table.add(
-                role, metric, timeCell(timeMs), "< " + Math.round(longMs) + " ms", timeMs >= longMs ? POOR : FINE);
+        table.add(role, metric, timeCell(timeMs), "< " + Math.round(longMs) + " ms", timeMs >= longMs ? POOR : FINE);
     }
 
     private static String ratio(double ratio) {

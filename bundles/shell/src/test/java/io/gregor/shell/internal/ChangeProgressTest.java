@@ -26,7 +26,9 @@ class ChangeProgressTest {
     void printsEachStepOfADrainOnceAndThenItsMetrics() {
         Queue<String> steps = new ArrayDeque<>(List.of("", "connections=2", "connections=2", "connections=1"));
 
-        String output = changeProgress(steps).until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> new Preview("KEY", new Table())).text();
+        String output = changeProgress(steps)
+                .until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> new Preview("KEY", new Table()))
+                .text();
 
         assertThat(printed.toString(StandardCharsets.UTF_8).lines()).containsExactly("connections=2", "connections=1");
         assertThat(output).isEqualTo("KEY\nchange 7 applied\ndrained=2 closed=0");
@@ -35,7 +37,8 @@ class ChangeProgressTest {
     @Test
     void doesNotWaitForWhatADryRunWouldBring() {
         String output = changeProgress(new ArrayDeque<>())
-                .until(done(new Outcome(ApiError.NONE, -1, after)), true, number -> new Preview("KEY", new Table())).text();
+                .until(done(new Outcome(ApiError.NONE, -1, after)), true, number -> new Preview("KEY", new Table()))
+                .text();
 
         assertThat(output).isEqualTo("KEY\ndry run: it can be done, nothing was changed");
     }
@@ -65,7 +68,10 @@ class ChangeProgressTest {
         Thread.currentThread().interrupt();
 
         assertThatThrownBy(() -> changeProgress(new ArrayDeque<>())
-                        .until(done(new Outcome(ApiError.NONE, 7, after)), false, number -> new Preview("KEY", new Table())))
+                        .until(
+                                done(new Outcome(ApiError.NONE, 7, after)),
+                                false,
+                                number -> new Preview("KEY", new Table())))
                 .hasMessageContaining("change=7 is applied, its follow-up work continues");
         assertThat(Thread.interrupted()).isTrue();
     }

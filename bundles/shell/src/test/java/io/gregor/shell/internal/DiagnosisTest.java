@@ -150,7 +150,8 @@ class DiagnosisTest {
         handlerIdle = 0.02;
         diskWait = Double.NaN;
 
-        assertThat(TuningTable.of(new TreeMap<>(Map.of("broker", readings()))).text()
+        assertThat(TuningTable.of(new TreeMap<>(Map.of("broker", readings())))
+                        .text()
                         .lines()
                         .map(line -> line.replaceAll(" +", " ")))
                 .startsWith(

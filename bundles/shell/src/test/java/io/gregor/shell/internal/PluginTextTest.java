@@ -46,7 +46,9 @@ class PluginTextTest {
                         "half.jar - broken 0 0 0 0 0ms 0.0K T a.jar it is no jar: copy it again",
                         "io.example.echo - live 0 0 0 0 0ms 0.0K T a.jar -",
                         "io.example.echo 1.1.0 trial 101 4 10 2 255ms 1.0M T echo.jar -");
-        assertThat(text.list(List.of("state=broken")).text()).contains("half.jar").doesNotContain("echo");
+        assertThat(text.list(List.of("state=broken")).text())
+                .contains("half.jar")
+                .doesNotContain("echo");
     }
 
     @Test

@@ -28,8 +28,7 @@ public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
                 .flatMap(journal -> journal.failure().stream())
                 .map(failure -> "not listed: " + failure.getMessage())
                 .toList();
-        return JournalText.matching(table, filters)
-                .withNotesBelow(notes);
+        return JournalText.matching(table, filters).withNotesBelow(notes);
     }
 
     /** Shows one change of one node. */

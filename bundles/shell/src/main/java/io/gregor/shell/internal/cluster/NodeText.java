@@ -30,15 +30,20 @@ public final class NodeText {
             }
             answer.failure().map(PeerException::reason).ifPresent(notes::add);
             table.add(
-                    node.id(),
-                    Cell.list(node.roles().stream().map(Role::property).sorted().toList()),
-                    node.isGregor() ? "Gregor" : "other",
-                    answer.value().map(Status::version).orElse(null),
-                    state(answer, isActive),
-                    answer.value()
-                            .map(status -> Cell.duration(status.upMs()))
-                            .orElse(null),
-                    Cell.orBlank(String.join("; ", notes))).with("local", node.isLocal()).with("activeController", isActive);
+                            node.id(),
+                            Cell.list(node.roles().stream()
+                                    .map(Role::property)
+                                    .sorted()
+                                    .toList()),
+                            node.isGregor() ? "Gregor" : "other",
+                            answer.value().map(Status::version).orElse(null),
+                            state(answer, isActive),
+                            answer.value()
+                                    .map(status -> Cell.duration(status.upMs()))
+                                    .orElse(null),
+                            Cell.orBlank(String.join("; ", notes)))
+                    .with("local", node.isLocal())
+                    .with("activeController", isActive);
         }
         return table.matching(filters);
     }

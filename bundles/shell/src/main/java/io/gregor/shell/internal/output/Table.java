@@ -52,9 +52,8 @@ public final class Table implements Output {
     }
 
     private static String camelCase(String heading) {
-        return NEXT_WORD
-                .matcher(heading.toLowerCase(Locale.ROOT))
-                .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+        return NEXT_WORD.matcher(heading.toLowerCase(Locale.ROOT)).replaceAll(start -> start.group(1)
+                .toUpperCase(Locale.ROOT));
     }
 
     /** Aligns these columns right although they contain text, such as a unit. Returns this table. */
@@ -176,7 +175,9 @@ public final class Table implements Output {
     /** The cells below a heading; none if there is no such column. */
     public List<String> texts(String heading) {
         int column = headings.indexOf(heading);
-        return column < 0 ? List.of() : rows.stream().map(row -> row.text(column)).toList();
+        return column < 0
+                ? List.of()
+                : rows.stream().map(row -> row.text(column)).toList();
     }
 
     /** Keeps the first rows. */
@@ -207,7 +208,8 @@ public final class Table implements Output {
                 .mapToObj(i -> Printable.of(row.text(i)))
                 .toList()));
         int[] widths = new int[headings.size()];
-        lines.forEach(cells -> Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
+        lines.forEach(cells ->
+                Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
         return lines.stream().map(cells -> line(cells, widths)).collect(Collectors.joining("\n")) + footer;
     }
 

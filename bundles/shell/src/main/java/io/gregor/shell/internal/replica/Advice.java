@@ -37,9 +37,10 @@ final class Advice {
 
     /** A line for each broker that has not answered. */
     static List<String> missing(Map<Integer, String> unanswered) {
-        return new TreeMap<>(unanswered).entrySet().stream()
-                .map(broker -> "values from broker " + broker.getKey() + " are missing: " + broker.getValue())
-                .toList();
+        return new TreeMap<>(unanswered)
+                .entrySet().stream()
+                        .map(broker -> "values from broker " + broker.getKey() + " are missing: " + broker.getValue())
+                        .toList();
     }
 
     private static void paragraph(StringBuilder out, int brokerId, List<LagCause> causes) {

@@ -45,12 +45,15 @@ final class Cells {
 
     static Cell since(ReplicaStatus replica) {
         return replica.outOfSync()
-                .map(out -> new Cell((out.isLonger() ? ">" : "") + DurationText.text(out.durationMs()), out.durationMs()))
+                .map(out ->
+                        new Cell((out.isLonger() ? ">" : "") + DurationText.text(out.durationMs()), out.durationMs()))
                 .orElse(Cell.NONE);
     }
 
     static Cell cause(ReplicaStatus replica) {
-        return replica.outOfSync().map(out -> new Cell(cause(out.cause()), name(out.cause().kind()))).orElse(Cell.NONE);
+        return replica.outOfSync()
+                .map(out -> new Cell(cause(out.cause()), name(out.cause().kind())))
+                .orElse(Cell.NONE);
     }
 
     /** Adds to a row what the text has in its {@link Advice}. */

@@ -53,7 +53,9 @@ public final class PartitionText {
                 }
             }
         }
-        return table.matching(filters).withFooter("\n\n" + summary(report.rows()) + Advice.text(shown, report.unanswered())).withNotes(Advice.missing(report.unanswered()));
+        return table.matching(filters)
+                .withFooter("\n\n" + summary(report.rows()) + Advice.text(shown, report.unanswered()))
+                .withNotes(Advice.missing(report.unanswered()));
     }
 
     private static Object[] row(PartitionStatus partition, ReplicaStatus replica) {
@@ -95,7 +97,16 @@ public final class PartitionText {
     /** One row for each replica. */
     public static Details show(PartitionStatus partition, Map<Integer, String> unanswered) {
         PartitionRegistration registration = partition.registration();
-        Table table = new Table("BROKER", "RACK", "ROLE", "END-OFFSET", "LAG", "SIZE=sizeBytes", "SINCE=outOfSyncMs", "CAUSE", "DIRECTORY")
+        Table table = new Table(
+                        "BROKER",
+                        "RACK",
+                        "ROLE",
+                        "END-OFFSET",
+                        "LAG",
+                        "SIZE=sizeBytes",
+                        "SINCE=outOfSyncMs",
+                        "CAUSE",
+                        "DIRECTORY")
                 .alignRight("END-OFFSET", "LAG", "SIZE", "SINCE");
         for (ReplicaStatus replica : partition.replicas()) {
             Row row = table.add(

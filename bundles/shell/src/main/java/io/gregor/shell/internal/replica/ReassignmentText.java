@@ -24,7 +24,17 @@ public final class ReassignmentText {
 
     /** One row for each copy, and the total of the rows that match the filters. */
     public static Table list(ReplicationView.Report<Reassignment> report, List<String> filters) {
-        Table table = new Table("TOPIC", "PART=partition", "FROM", "TO", "BROKER", "PROGRESS=progressPercent", "SIZE=sizeBytes", "RATE=bytesPerSecond", "LEFT=leftMs", "CAUSE")
+        Table table = new Table(
+                        "TOPIC",
+                        "PART=partition",
+                        "FROM",
+                        "TO",
+                        "BROKER",
+                        "PROGRESS=progressPercent",
+                        "SIZE=sizeBytes",
+                        "RATE=bytesPerSecond",
+                        "LEFT=leftMs",
+                        "CAUSE")
                 .alignRight("SIZE", "RATE", "LEFT");
         Predicate<Row> filter = table.filter(filters);
         if (report.rows().isEmpty()) {
@@ -38,7 +48,10 @@ public final class ReassignmentText {
                 }
             }
         }
-        return table.matching(filters).withFooter(total(shown) + Advice.text(shown.stream().map(Copy::replica).toList(), report.unanswered())).withNotes(Advice.missing(report.unanswered()));
+        return table.matching(filters)
+                .withFooter(total(shown)
+                        + Advice.text(shown.stream().map(Copy::replica).toList(), report.unanswered()))
+                .withNotes(Advice.missing(report.unanswered()));
     }
 
     private static Object[] row(Reassignment reassignment, Copy copy) {
@@ -53,7 +66,9 @@ public final class ReassignmentText {
             isDone ? bar(100) : progress.map(known -> bar(percent(known))).orElse(Cell.UNKNOWN),
             progress.map(known -> Cells.size(known.totalBytes())).orElse(Cell.UNKNOWN),
             isDone ? Cell.NONE : progress.map(ReassignmentText::rate).orElse(Cell.UNKNOWN),
-            isDone ? new Cell("done", 0) : progress.map(known -> time(known.leftMs())).orElse(Cell.UNKNOWN),
+            isDone
+                    ? new Cell("done", 0)
+                    : progress.map(known -> time(known.leftMs())).orElse(Cell.UNKNOWN),
             Cells.cause(copy.replica())
         };
     }
@@ -96,6 +111,8 @@ public final class ReassignmentText {
     }
 
     private static Cell time(OptionalLong ms) {
-        return ms.isPresent() ? new Cell(DurationText.text(Math.max(SECOND_MS, ms.getAsLong())), ms.getAsLong()) : Cell.UNKNOWN;
+        return ms.isPresent()
+                ? new Cell(DurationText.text(Math.max(SECOND_MS, ms.getAsLong())), ms.getAsLong())
+                : Cell.UNKNOWN;
     }
 }

@@ -81,7 +81,8 @@ public final class BrokerCalls implements AutoCloseable {
         Set<Integer> open = new HashSet<>(requests.keySet());
         long deadlineMs = time.hiResClockMs() + timeoutMs;
         while (time.hiResClockMs() < deadlineMs && !Thread.currentThread().isInterrupted()) {
-            unsent.entrySet().removeIf(next -> failures.containsKey(next.getKey()) || send(next.getKey(), next.getValue()));
+            unsent.entrySet()
+                    .removeIf(next -> failures.containsKey(next.getKey()) || send(next.getKey(), next.getValue()));
             open.removeIf(id -> failures.containsKey(id) || responses.containsKey(id));
             if (open.isEmpty()) {
                 break;
@@ -89,7 +90,8 @@ public final class BrokerCalls implements AutoCloseable {
             for (ClientResponse response : client.poll(POLL_MS, time.milliseconds())) {
                 int id = Integer.parseInt(response.destination());
                 if (!response.hasResponse()) {
-                    failures.putIfAbsent(id, response.wasDisconnected() ? "the connection was lost" : "no common API version");
+                    failures.putIfAbsent(
+                            id, response.wasDisconnected() ? "the connection was lost" : "no common API version");
                 } else if (!failures.containsKey(id)) {
                     responses.put(id, type.cast(response.responseBody()));
                 }
@@ -131,7 +133,8 @@ public final class BrokerCalls implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "no answer from broker=" + id + ": " + failures.get(id) + "; node:list shows its state");
             }
-            if (attempt == ATTEMPTS || Collections.disjoint(response.errorCounts().keySet(), OF_NEW_LEADER)) {
+            if (attempt == ATTEMPTS
+                    || Collections.disjoint(response.errorCounts().keySet(), OF_NEW_LEADER)) {
                 return response;
             }
             time.sleep(POLL_MS);
@@ -160,7 +163,8 @@ public final class BrokerCalls implements AutoCloseable {
     private static String reason(short errorCode, @Nullable String message) {
         Errors error = Errors.forCode(errorCode);
         if (error.exception() instanceof AuthorizationException) {
-            return error + "; the shell acts as this broker's inter-broker principal, give it an ACL or add it to super.users";
+            return error
+                    + "; the shell acts as this broker's inter-broker principal, give it an ACL or add it to super.users";
         }
         return message == null || message.isEmpty() ? error.message() : message;
     }

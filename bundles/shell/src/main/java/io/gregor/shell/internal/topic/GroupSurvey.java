@@ -2,6 +2,7 @@ package io.gregor.shell.internal.topic;
 
 import io.gregor.shell.internal.output.Cell;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -27,12 +30,15 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
 import org.apache.kafka.common.requests.ConsumerGroupDescribeResponse;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.requests.ListGroupsResponse;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.metadata.PartitionRegistration;
 
@@ -40,6 +46,7 @@ import org.apache.kafka.metadata.PartitionRegistration;
 final class GroupSurvey {
     private final BrokerCalls calls;
     private final SortedMap<String, Group> groups = new TreeMap<>();
+    private final List<Integer> answering = new ArrayList<>();
 
     private GroupSurvey(BrokerCalls calls) {
         this.calls = calls;
@@ -49,6 +56,7 @@ final class GroupSurvey {
     static Collection<Group> ask(BrokerCalls calls) {
         GroupSurvey survey = new GroupSurvey(calls);
         survey.list();
+        survey.checkRights();
         survey.offsets();
         survey.classicMembers();
         survey.consumerMembers();
@@ -58,62 +66,101 @@ final class GroupSurvey {
     private void list() {
         Map<Integer, ListGroupsRequest.Builder> requests = new HashMap<>();
         calls.brokers().forEach(id -> requests.put(id, new ListGroupsRequest.Builder(new ListGroupsRequestData())));
-        calls.ask(requests, ListGroupsResponse.class, BrokerCalls.READ_TIMEOUT_MS).forEach((id, response) -> {
-            if (calls.isFine(response.data().errorCode(), "groups of broker " + id)) {
-                response.data().groups().forEach(listed -> groups.put(listed.groupId(), new Group(listed, id)));
-            }
-        });
+        calls.ask(requests, ListGroupsResponse.class, BrokerCalls.READ_TIMEOUT_MS)
+                .forEach((id, response) -> {
+                    answering.add(id);
+                    if (calls.isFine(response.data().errorCode(), "groups of broker " + id)) {
+                        response.data().groups().forEach(listed -> groups.put(listed.groupId(), new Group(listed, id)));
+                    }
+                });
         TopicImage offsets = calls.image().topics().getTopic(Topic.GROUP_METADATA_TOPIC_NAME);
         if (offsets != null && !offsets.partitions().values().stream().allMatch(PartitionRegistration::hasLeader)) {
             calls.note("groups may be missing: a partition of " + offsets.name() + " has no leader");
         }
     }
 
+    /** A coordinator silently leaves out the groups that the principal may not describe. */
+    private void checkRights() {
+        Map<Integer, DescribeClusterRequest.Builder> request = new HashMap<>();
+        DescribeClusterRequestData rights =
+                new DescribeClusterRequestData().setIncludeClusterAuthorizedOperations(true);
+        answering.stream().limit(1).forEach(id -> request.put(id, new DescribeClusterRequest.Builder(rights)));
+        for (DescribeClusterResponse response : calls.ask(
+                        request, DescribeClusterResponse.class, BrokerCalls.READ_TIMEOUT_MS)
+                .values()) {
+            if (!Utils.from32BitField(response.data().clusterAuthorizedOperations())
+                    .contains(AclOperation.DESCRIBE.code())) {
+                calls.note(
+                        "groups may be missing: this broker's inter-broker principal has no ACL to DESCRIBE the cluster");
+            }
+        }
+    }
+
     private void offsets() {
         Function<List<String>, AbstractRequest.Builder<?>> request = ids -> OffsetFetchRequest.Builder.forTopicNames(
-                new OffsetFetchRequestData().setGroups(ids.stream().map(id -> new OffsetFetchRequestGroup().setGroupId(id).setTopics(null)).toList()),
+                new OffsetFetchRequestData()
+                        .setGroups(ids.stream()
+                                .map(id -> new OffsetFetchRequestGroup()
+                                        .setGroupId(id)
+                                        .setTopics(null))
+                                .toList()),
                 false);
         ask(type -> !type.equals("share"), request, OffsetFetchResponse.class)
                 .flatMap(response -> response.data().groups().stream())
-                .forEach(answer -> find(answer.groupId(), answer.errorCode(), "offsets").ifPresent(group -> {
-                    answer.topics().forEach(topic -> topic.partitions().stream()
-                            .filter(one -> one.committedOffset() >= 0)
-                            .forEach(one -> group.committed.put(new TopicPartition(topic.name(), one.partitionIndex()), one.committedOffset())));
-                }));
+                .forEach(answer -> find(answer.groupId(), answer.errorCode(), "offsets")
+                        .ifPresent(group -> {
+                            answer.topics().forEach(topic -> topic.partitions().stream()
+                                    .filter(one -> one.committedOffset() >= 0)
+                                    .forEach(one -> group.committed.put(
+                                            new TopicPartition(topic.name(), one.partitionIndex()),
+                                            one.committedOffset())));
+                        }));
     }
 
     private void classicMembers() {
-        ask("classic"::equals, ids -> new DescribeGroupsRequest.Builder(new DescribeGroupsRequestData().setGroups(ids)), DescribeGroupsResponse.class)
+        ask(
+                        "classic"::equals,
+                        ids -> new DescribeGroupsRequest.Builder(new DescribeGroupsRequestData().setGroups(ids)),
+                        DescribeGroupsResponse.class)
                 .flatMap(response -> response.data().groups().stream())
-                .forEach(answer -> find(answer.groupId(), answer.errorCode(), "members").ifPresent(group -> {
-                    group.members = Cell.of(answer.members().size());
-                    if (answer.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)) {
-                        answer.members().forEach(member -> assignment(member)
-                                .forEach(partition -> group.owners.put(partition, new Group.Owner(member.clientId(), member.clientHost()))));
-                    }
-                }));
+                .forEach(answer -> find(answer.groupId(), answer.errorCode(), "members")
+                        .ifPresent(group -> {
+                            group.members = Cell.of(answer.members().size());
+                            if (answer.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)) {
+                                answer.members().forEach(member -> assignment(member)
+                                        .forEach(partition -> group.owners.put(
+                                                partition, new Group.Owner(member.clientId(), member.clientHost()))));
+                            }
+                        }));
     }
 
     /** The group's leader writes these bytes. They are empty during a rebalance. */
     private static List<TopicPartition> assignment(DescribedGroupMember member) {
         try {
-            return ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(member.memberAssignment())).partitions();
+            return ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(member.memberAssignment()))
+                    .partitions();
         } catch (SchemaException unreadable) {
             return List.of();
         }
     }
 
     private void consumerMembers() {
-        ask("consumer"::equals, ids -> new ConsumerGroupDescribeRequest.Builder(new ConsumerGroupDescribeRequestData().setGroupIds(ids)), ConsumerGroupDescribeResponse.class)
+        ask(
+                        "consumer"::equals,
+                        ids -> new ConsumerGroupDescribeRequest.Builder(
+                                new ConsumerGroupDescribeRequestData().setGroupIds(ids)),
+                        ConsumerGroupDescribeResponse.class)
                 .flatMap(response -> response.data().groups().stream())
-                .forEach(answer -> find(answer.groupId(), answer.errorCode(), "members").ifPresent(group -> {
-                    group.members = Cell.of(answer.members().size());
-                    for (var member : answer.members()) {
-                        Group.Owner owner = new Group.Owner(member.clientId(), member.clientHost());
-                        member.assignment().topicPartitions().forEach(topic -> topic.partitions()
-                                .forEach(number -> group.owners.put(new TopicPartition(topic.topicName(), number), owner)));
-                    }
-                }));
+                .forEach(answer -> find(answer.groupId(), answer.errorCode(), "members")
+                        .ifPresent(group -> {
+                            group.members = Cell.of(answer.members().size());
+                            for (var member : answer.members()) {
+                                Group.Owner owner = new Group.Owner(member.clientId(), member.clientHost());
+                                member.assignment().topicPartitions().forEach(topic -> topic.partitions()
+                                        .forEach(number -> group.owners.put(
+                                                new TopicPartition(topic.topicName(), number), owner)));
+                            }
+                        }));
     }
 
     /** Sends each coordinator one request for its groups of some types. */
@@ -122,7 +169,8 @@ final class GroupSurvey {
         Map<Integer, AbstractRequest.Builder<?>> requests = new HashMap<>();
         groups.values().stream()
                 .filter(group -> types.test(group.type()))
-                .collect(Collectors.groupingBy(group -> group.coordinator, Collectors.mapping(Group::id, Collectors.toList())))
+                .collect(Collectors.groupingBy(
+                        group -> group.coordinator, Collectors.mapping(Group::id, Collectors.toList())))
                 .forEach((coordinator, ids) -> requests.put(coordinator, request.apply(ids)));
         return calls.ask(requests, response, BrokerCalls.READ_TIMEOUT_MS).values().stream();
     }

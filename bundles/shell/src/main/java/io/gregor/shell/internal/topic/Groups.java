@@ -18,12 +18,15 @@ public final class Groups {
     public Groups(BrokerCalls calls) {
         this.calls = calls;
         this.groups = GroupSurvey.ask(calls);
-        this.ends = Offsets.end(calls, groups.stream().flatMap(group -> group.partitions().stream()).collect(Collectors.toSet()));
+        this.ends = Offsets.end(
+                calls,
+                groups.stream().flatMap(group -> group.partitions().stream()).collect(Collectors.toSet()));
     }
 
     /** A row for each group. */
     public Table list() {
-        Table table = new Table("GROUP", "TYPE", "STATE", "MEMBERS", "COORDINATOR", "LAG", "TOPICS").alignRight("MEMBERS", "LAG");
+        Table table = new Table("GROUP", "TYPE", "STATE", "MEMBERS", "COORDINATOR", "LAG", "TOPICS")
+                .alignRight("MEMBERS", "LAG");
         for (Group group : groups) {
             table.add(
                             group.id(),
@@ -32,7 +35,10 @@ public final class Groups {
                             group.members,
                             group.coordinator,
                             totalLag(group),
-                            Cell.list(group.partitions().stream().map(TopicPartition::topic).distinct().toList()))
+                            Cell.list(group.partitions().stream()
+                                    .map(TopicPartition::topic)
+                                    .distinct()
+                                    .toList()))
                     .with("protocol", Cell.orNone(group.listed.protocolType()));
         }
         return calls.withNotes(table);
@@ -40,7 +46,15 @@ public final class Groups {
 
     /** A row for each partition of each group. */
     public Table lag() {
-        Table table = new Table("GROUP", "TOPIC", "PART=partition", "COMMITTED=committedOffset", "END=endOffset", "LAG", "CLIENT-ID", "HOST")
+        Table table = new Table(
+                        "GROUP",
+                        "TOPIC",
+                        "PART=partition",
+                        "COMMITTED=committedOffset",
+                        "END=endOffset",
+                        "LAG",
+                        "CLIENT-ID",
+                        "HOST")
                 .alignRight("COMMITTED", "END", "LAG");
         for (Group group : groups) {
             for (TopicPartition partition : group.partitions()) {

@@ -25,14 +25,20 @@ final class Offsets {
         return ask(calls, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
     }
 
-    private static Map<TopicPartition, Long> ask(BrokerCalls calls, Collection<TopicPartition> partitions, long timestamp) {
+    private static Map<TopicPartition, Long> ask(
+            BrokerCalls calls, Collection<TopicPartition> partitions, long timestamp) {
         Map<Integer, Map<TopicPartition, ListOffsetsPartition>> byLeader = new HashMap<>();
         for (TopicPartition partition : partitions) {
             TopicImage topic = calls.image().topics().getTopic(partition.topic());
-            PartitionRegistration state = topic == null ? null : topic.partitions().get(partition.partition());
+            PartitionRegistration state =
+                    topic == null ? null : topic.partitions().get(partition.partition());
             if (state != null && state.hasLeader()) {
                 byLeader.computeIfAbsent(state.leader, first -> new HashMap<>())
-                        .put(partition, new ListOffsetsPartition().setPartitionIndex(partition.partition()).setTimestamp(timestamp));
+                        .put(
+                                partition,
+                                new ListOffsetsPartition()
+                                        .setPartitionIndex(partition.partition())
+                                        .setTimestamp(timestamp));
             } else if (state != null) {
                 calls.note("offsets of topic " + partition.topic() + " are missing: a partition has no leader");
             }
@@ -44,10 +50,11 @@ final class Offsets {
                         .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(wanted))
                         .setTimeoutMs(BrokerCalls.READ_TIMEOUT_MS)));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        calls.ask(requests, ListOffsetsResponse.class, BrokerCalls.READ_TIMEOUT_MS).forEach((leader, response) -> response.topics()
-                .forEach(topic -> topic.partitions().stream()
-                        .filter(one -> calls.isFine(one.errorCode(), "offsets from broker " + leader))
-                        .forEach(one -> offsets.put(new TopicPartition(topic.name(), one.partitionIndex()), one.offset()))));
+        calls.ask(requests, ListOffsetsResponse.class, BrokerCalls.READ_TIMEOUT_MS)
+                .forEach((leader, response) -> response.topics().forEach(topic -> topic.partitions().stream()
+                        .filter(one -> calls.isFine(one.errorCode(), "offsets of some partitions"))
+                        .forEach(one ->
+                                offsets.put(new TopicPartition(topic.name(), one.partitionIndex()), one.offset()))));
         return offsets;
     }
 }

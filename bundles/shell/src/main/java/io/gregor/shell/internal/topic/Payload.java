@@ -24,7 +24,10 @@ record Payload(Cell cell, @Nullable String encoding, @Nullable Integer sizeBytes
         String more = isCut ? "… (" + all.remaining() + " bytes)" : "";
         byte[] bytes = Utils.toArray(all, Math.min(limitBytes, all.remaining()));
         CharBuffer text = CharBuffer.allocate(bytes.length);
-        if (!StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), text, !isCut).isError()) {
+        if (!StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), text, !isCut)
+                .isError()) {
             String decoded = text.flip().toString();
             return new Payload(new Cell(decoded + more, decoded), "utf8", all.remaining());
         }
@@ -32,6 +35,7 @@ record Payload(Cell cell, @Nullable String encoding, @Nullable Integer sizeBytes
         for (byte one : bytes) {
             escaped.append(one >= 0 ? Character.toString(one) : "\\x" + Integer.toHexString(one & 0xff));
         }
-        return new Payload(new Cell(escaped + more, Base64.getEncoder().encodeToString(bytes)), "base64", all.remaining());
+        return new Payload(
+                new Cell(escaped + more, Base64.getEncoder().encodeToString(bytes)), "base64", all.remaining());
     }
 }

@@ -48,11 +48,13 @@ public final class RecordReader {
     /** The last records, or the first from an offset on. Partitions are merged by time. */
     public Table read(String name, OptionalInt only, OptionalLong from) {
         TopicImage topic = Topics.find(calls.image(), name, only);
-        List<TopicPartition> partitions = only.isPresent() ? List.of(new TopicPartition(name, only.getAsInt())) : Topics.partitions(topic);
+        List<TopicPartition> partitions =
+                only.isPresent() ? List.of(new TopicPartition(name, only.getAsInt())) : Topics.partitions(topic);
         Map<TopicPartition, Long> firsts = Offsets.first(calls, partitions);
         Map<TopicPartition, Long> ends = Offsets.end(calls, partitions);
         if (ends.isEmpty()) {
-            throw new IllegalArgumentException("topic=" + name + " cannot be read: " + String.join("; ", calls.notes()));
+            throw new IllegalArgumentException(
+                    "topic=" + name + " cannot be read: " + String.join("; ", calls.notes()));
         }
         List<ShownRecord> shown = List.of();
         for (TopicPartition partition : partitions) {
@@ -89,7 +91,9 @@ public final class RecordReader {
         long end = span.end();
         for (long width = count; end > span.first() && found.size() < count && !isLate(); width *= 2) {
             long first = Math.max(span.first(), end - width);
-            scan(new Span(span.topic(), span.partition(), first, end), false).descendingIterator().forEachRemaining(found::addFirst);
+            scan(new Span(span.topic(), span.partition(), first, end), false)
+                    .descendingIterator()
+                    .forEachRemaining(found::addFirst);
             end = first;
         }
         return found;
@@ -120,7 +124,8 @@ public final class RecordReader {
                 }
             }
             if (next == asked) {
-                calls.note("records of " + span.partition() + " from offset " + asked + " are missing: the leader sent none");
+                calls.note("records of " + span.partition() + " from offset " + asked
+                        + " are missing: the leader sent none");
                 break;
             }
         }
@@ -131,7 +136,8 @@ public final class RecordReader {
         try (CloseableIterator<Record> sizes = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
             while (sizes.hasNext()) {
                 if (sizes.next().sizeInBytes() > LARGEST_RECORD_BYTES) {
-                    calls.note("offsets " + batch.baseOffset() + " to " + batch.lastOffset() + " of " + span.partition() + " are missing: a record is larger than limitBytes=" + LARGEST_RECORD_BYTES);
+                    calls.note("offsets " + batch.baseOffset() + " to " + batch.lastOffset() + " of " + span.partition()
+                            + " are missing: a record is larger than limitBytes=" + LARGEST_RECORD_BYTES);
                     return false;
                 }
             }
@@ -148,10 +154,12 @@ public final class RecordReader {
     }
 
     private MemoryRecords fetch(Span span, long offset) {
-        FetchRequest.PartitionData wanted = new FetchRequest.PartitionData(span.topic().id(), offset, FetchRequest.INVALID_LOG_START_OFFSET, FETCH_BYTES, Optional.empty());
+        FetchRequest.PartitionData wanted = new FetchRequest.PartitionData(
+                span.topic().id(), offset, FetchRequest.INVALID_LOG_START_OFFSET, FETCH_BYTES, Optional.empty());
         FetchResponseData response = calls.call(
                         Topics.leader(span.topic(), span.partition().partition()),
-                        FetchRequest.Builder.forConsumer(ApiKeys.FETCH.latestVersion(false), 0, 0, Map.of(span.partition(), wanted)),
+                        FetchRequest.Builder.forConsumer(
+                                ApiKeys.FETCH.latestVersion(false), 0, 0, Map.of(span.partition(), wanted)),
                         FetchResponse.class,
                         BrokerCalls.READ_TIMEOUT_MS)
                 .data();
@@ -160,7 +168,8 @@ public final class RecordReader {
         if (response.responses().isEmpty()) {
             throw new IllegalArgumentException(failed + ": a quota throttles this broker's principal, see quota:list");
         }
-        FetchResponseData.PartitionData data = response.responses().get(0).partitions().get(0);
+        FetchResponseData.PartitionData data =
+                response.responses().get(0).partitions().get(0);
         BrokerCalls.require(data.errorCode(), null, failed);
         return (MemoryRecords) FetchResponse.recordsOrFail(data);
     }

@@ -34,19 +34,29 @@ public record RecordWriter(BrokerCalls calls) {
         TopicImage topic = Topics.find(calls.image(), name, chosen);
         int partition = chosen.orElseGet(() -> partition(topic, content.key()));
         ProduceRequestData request = new ProduceRequestData().setAcks(ALL_ACKS).setTimeoutMs(TIMEOUT_MS);
-        request.topicData().add(new TopicProduceData()
-                .setName(name)
-                .setTopicId(topic.id())
-                .setPartitionData(List.of(new PartitionProduceData().setIndex(partition).setRecords(records(content)))));
-        PartitionProduceResponse result = calls.call(Topics.leader(topic, partition), ProduceRequest.builder(request), ProduceResponse.class, TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
+        request.topicData()
+                .add(new TopicProduceData()
+                        .setName(name)
+                        .setTopicId(topic.id())
+                        .setPartitionData(List.of(
+                                new PartitionProduceData().setIndex(partition).setRecords(records(content)))));
+        PartitionProduceResponse result = calls.call(
+                        Topics.leader(topic, partition),
+                        ProduceRequest.builder(request),
+                        ProduceResponse.class,
+                        TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
                 .data()
                 .responses()
                 .iterator()
                 .next()
                 .partitionResponses()
                 .get(0);
-        BrokerCalls.require(result.errorCode(), result.errorMessage(), "partition=" + name + "-" + partition + " has not acknowledged the record");
-        return Details.message("topic=" + name + " partition=" + partition + " offset=" + result.baseOffset() + " written")
+        BrokerCalls.require(
+                result.errorCode(),
+                result.errorMessage(),
+                "partition=" + name + "-" + partition + " has not acknowledged the record");
+        return Details.message(
+                        "topic=" + name + " partition=" + partition + " offset=" + result.baseOffset() + " written")
                 .with("topic", name)
                 .with("partition", partition)
                 .with("offset", result.baseOffset());
@@ -54,7 +64,8 @@ public record RecordWriter(BrokerCalls calls) {
 
     private static int partition(TopicImage topic, Optional<String> key) {
         if (key.isPresent()) {
-            return BuiltInPartitioner.partitionForKey(Utils.utf8(key.get()), topic.partitions().size());
+            return BuiltInPartitioner.partitionForKey(
+                    Utils.utf8(key.get()), topic.partitions().size());
         }
         List<Integer> online = topic.partitions().entrySet().stream()
                 .filter(partition -> partition.getValue().hasLeader())
@@ -69,6 +80,7 @@ public record RecordWriter(BrokerCalls calls) {
                 .toArray(Header[]::new);
         byte[] key = content.key().map(Utils::utf8).orElse(null);
         return MemoryRecords.withRecords(
-                Compression.NONE, new SimpleRecord(calls.time().milliseconds(), key, Utils.utf8(content.value()), headers));
+                Compression.NONE,
+                new SimpleRecord(calls.time().milliseconds(), key, Utils.utf8(content.value()), headers));
     }
 }

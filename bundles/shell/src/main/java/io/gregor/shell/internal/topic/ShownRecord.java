@@ -20,10 +20,12 @@ record ShownRecord(int partition, long offset, long timeMs, Payload key, Payload
         StringJoiner text = new StringJoiner(" ").setEmptyValue("-");
         List<Details> headers = new ArrayList<>();
         Arrays.stream(record.headers()).limit(HEADERS).forEach(header -> {
-            String key = header.key().substring(0, Math.min(HEADER_BYTES, header.key().length()));
+            String key = header.key()
+                    .substring(0, Math.min(HEADER_BYTES, header.key().length()));
             Payload value = Payload.of(Utils.wrapNullable(header.value()), HEADER_BYTES);
             text.add(key + "=" + value.cell());
-            headers.add(new Details().with("key", key).with("value", value.cell()).with("valueEncoding", value.encoding()));
+            headers.add(
+                    new Details().with("key", key).with("value", value.cell()).with("valueEncoding", value.encoding()));
         });
         return new ShownRecord(
                 partition,
@@ -36,7 +38,13 @@ record ShownRecord(int partition, long offset, long timeMs, Payload key, Payload
 
     static Table table(List<ShownRecord> records) {
         Table table = new Table("PART=partition", "OFFSET", "TIME=timeMs", "KEY", "HEADERS", "VALUE");
-        records.forEach(one -> table.add(one.partition, one.offset, one.timeMs < 0 ? Cell.NONE : Cell.time(one.timeMs), one.key.cell(), one.headers, one.value.cell())
+        records.forEach(one -> table.add(
+                        one.partition,
+                        one.offset,
+                        one.timeMs < 0 ? Cell.NONE : Cell.time(one.timeMs),
+                        one.key.cell(),
+                        one.headers,
+                        one.value.cell())
                 .with("keyEncoding", one.key.encoding())
                 .with("keyBytes", one.key.sizeBytes())
                 .with("valueEncoding", one.value.encoding())

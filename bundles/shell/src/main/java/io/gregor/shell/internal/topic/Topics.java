@@ -30,10 +30,18 @@ public record Topics(BrokerCalls calls) {
     /** A row for each topic, by name. */
     public Table list() {
         Collection<TopicImage> topics = new TreeMap<>(calls.image().topics().topicsByName()).values();
-        List<TopicPartition> all = topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
+        List<TopicPartition> all =
+                topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
         Map<TopicPartition, Long> first = Offsets.first(calls, all);
         Map<TopicPartition, Long> end = Offsets.end(calls, all);
-        Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS=replicationFactor", "UNDER-REPLICATED", "OFFLINE", "RECORDS", "CONFIG")
+        Table table = new Table(
+                        "TOPIC",
+                        "PARTITIONS",
+                        "REPLICAS=replicationFactor",
+                        "UNDER-REPLICATED",
+                        "OFFLINE",
+                        "RECORDS",
+                        "CONFIG")
                 .alignRight("RECORDS");
         for (TopicImage topic : topics) {
             Collection<PartitionRegistration> states = topic.partitions().values();
@@ -41,7 +49,9 @@ public record Topics(BrokerCalls calls) {
                             topic.name(),
                             states.size(),
                             states.stream().mapToInt(Topics::replicas).max().orElse(0),
-                            states.stream().filter(one -> one.isr.length < replicas(one)).count(),
+                            states.stream()
+                                    .filter(one -> one.isr.length < replicas(one))
+                                    .count(),
                             states.stream().filter(one -> !one.hasLeader()).count(),
                             records(partitions(topic), first, end),
                             config(topic.name()))
@@ -56,7 +66,8 @@ public record Topics(BrokerCalls calls) {
         return state.replicas.length - state.addingReplicas.length;
     }
 
-    private static Cell records(List<TopicPartition> partitions, Map<TopicPartition, Long> first, Map<TopicPartition, Long> end) {
+    private static Cell records(
+            List<TopicPartition> partitions, Map<TopicPartition, Long> first, Map<TopicPartition, Long> end) {
         long sum = 0;
         for (TopicPartition partition : partitions) {
             Long from = first.get(partition);
@@ -70,7 +81,8 @@ public record Topics(BrokerCalls calls) {
     }
 
     private Cell config(String topic) {
-        Map<String, String> values = new TreeMap<>(calls.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        Map<String, String> values = new TreeMap<>(
+                calls.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
         String text = values.entrySet().stream().map(String::valueOf).collect(Collectors.joining(" "));
         return new Cell(values.isEmpty() ? "-" : text, values);
     }
@@ -83,10 +95,16 @@ public record Topics(BrokerCalls calls) {
                 .setName(wanted.name())
                 .setNumPartitions(wanted.partitions())
                 .setReplicationFactor((short) wanted.replicas());
-        wanted.config().forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS).setValidateOnly(isDryRun);
+        wanted.config().forEach((key, value) -> topic.configs()
+                .add(new CreatableTopicConfig().setName(key).setValue(value)));
+        CreateTopicsRequestData request =
+                new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS).setValidateOnly(isDryRun);
         request.topics().add(topic);
-        CreatableTopicResult result = calls.call(brokerId, new CreateTopicsRequest.Builder(request), CreateTopicsResponse.class, CREATE_TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
+        CreatableTopicResult result = calls.call(
+                        brokerId,
+                        new CreateTopicsRequest.Builder(request),
+                        CreateTopicsResponse.class,
+                        CREATE_TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
                 .data()
                 .topics()
                 .iterator()
@@ -94,7 +112,8 @@ public record Topics(BrokerCalls calls) {
         BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + wanted.name() + " is not created");
         Cell partitions = known(result.numPartitions());
         Cell replicas = known(result.replicationFactor());
-        return Details.message("topic=" + wanted.name() + " partitions=" + partitions + " replicas=" + replicas + (isDryRun ? " would be created" : " created"))
+        return Details.message("topic=" + wanted.name() + " partitions=" + partitions + " replicas=" + replicas
+                        + (isDryRun ? " would be created" : " created"))
                 .with("topic", wanted.name())
                 .with("partitions", partitions)
                 .with("replicationFactor", replicas)
@@ -113,10 +132,12 @@ public record Topics(BrokerCalls calls) {
     static TopicImage find(MetadataImage image, String name, OptionalInt partition) {
         TopicImage topic = image.topics().getTopic(name);
         if (topic == null) {
-            throw new IllegalArgumentException("no topic=" + Printable.of(name) + ", topic:list shows all and topic:create makes one");
+            throw new IllegalArgumentException(
+                    "no topic=" + Printable.of(name) + ", topic:list shows all and topic:create makes one");
         }
         if (partition.isPresent() && !topic.partitions().containsKey(partition.getAsInt())) {
-            throw new IllegalArgumentException("partition=" + partition.getAsInt() + " must be from 0 to " + (topic.partitions().size() - 1) + " for topic=" + name);
+            throw new IllegalArgumentException("partition=" + partition.getAsInt() + " must be from 0 to "
+                    + (topic.partitions().size() - 1) + " for topic=" + name);
         }
         return topic;
     }
@@ -124,12 +145,16 @@ public record Topics(BrokerCalls calls) {
     static int leader(TopicImage topic, int partition) {
         PartitionRegistration state = topic.partitions().get(partition);
         if (state == null || !state.hasLeader()) {
-            throw new IllegalArgumentException("partition=" + topic.name() + "-" + partition + " has no leader, replica:list --problems shows why");
+            throw new IllegalArgumentException("partition=" + topic.name() + "-" + partition
+                    + " has no leader, replica:list --problems shows why");
         }
         return state.leader;
     }
 
     static List<TopicPartition> partitions(TopicImage topic) {
-        return topic.partitions().keySet().stream().sorted().map(number -> new TopicPartition(topic.name(), number)).toList();
+        return topic.partitions().keySet().stream()
+                .sorted()
+                .map(number -> new TopicPartition(topic.name(), number))
+                .toList();
     }
 }

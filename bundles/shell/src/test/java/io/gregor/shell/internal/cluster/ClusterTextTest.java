@@ -60,13 +60,14 @@ class ClusterTextTest {
     @Test
     void theStateOfANodeThatTakesNoCallsComesFromTheMetadata() {
         String text = NodeText.list(
-                List.of(
-                        failed(2, Role.BROKER, Kind.UNREACHABLE),
-                        failed(3, Role.BROKER, Kind.UNSUPPORTED),
-                        failed(4, Role.CONTROLLER, Kind.UNSUPPORTED),
-                        failed(5, Role.CONTROLLER, Kind.UNSUPPORTED)),
-                OptionalInt.of(5),
-                List.of()).text();
+                        List.of(
+                                failed(2, Role.BROKER, Kind.UNREACHABLE),
+                                failed(3, Role.BROKER, Kind.UNSUPPORTED),
+                                failed(4, Role.CONTROLLER, Kind.UNSUPPORTED),
+                                failed(5, Role.CONTROLLER, Kind.UNSUPPORTED)),
+                        OptionalInt.of(5),
+                        List.of())
+                .text();
 
         assertThat(text.replaceAll(" +", " "))
                 .contains(
