@@ -28,7 +28,7 @@ class StartScriptTest {
     @BeforeEach
     void install(@TempDir Path directory) throws IOException {
         root = directory.toRealPath();
-        for (String script : List.of("gregor", "gregor-jvm.sh")) {
+        for (String script : List.of("gregor", "gregor-jvm.sh", "gregor-operate.sh")) {
             write("my dist/bin/" + script, Files.readString(Path.of("src/main/bin", script)));
         }
         write("my dist/lib/a.jar", "");
