@@ -10,6 +10,10 @@
   <artifactId>launcher</artifactId>
   <description>Starts the bundles of a distribution as one process, and packs that distribution.</description>
 
+  <properties>
+    <jline.version>3.30.6</jline.version>
+  </properties>
+
   <dependencies>
     <!-- lib/: the class path of the process -->
     <dependency>
@@ -43,6 +47,21 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>compile</scope>
+    </dependency>
+
+    <!-- lib/shell/: for gregor shell on a terminal -->
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-reader</artifactId>
+      <version>${jline.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal-jni</artifactId>
+      <version>${jline.version}</version>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
 
     <!-- bundles/: src/main/assembly/gregor.xml says at which start level -->

@@ -14,6 +14,10 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/main/completion</directory>
+      <outputDirectory>lib/shell</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>../config</directory>
       <outputDirectory>config</outputDirectory>
     </fileSet>
@@ -70,6 +74,14 @@
         <include>org.osgi:org.osgi.service.log</include>
         <include>org.slf4j:slf4j-api</include>
         <include>ch.qos.logback:*</include>
+      </includes>
+    </dependencySet>
+    <!-- Only on the class path of gregor shell on a terminal. -->
+    <dependencySet>
+      <outputDirectory>lib/shell</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>org.jline:*</include>
       </includes>
     </dependencySet>
 

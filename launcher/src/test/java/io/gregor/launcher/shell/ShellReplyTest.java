@@ -1,4 +1,4 @@
-package io.gregor.launcher;
+package io.gregor.launcher.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,0 +1,67 @@
+#compdef gregor
+# Completion of gregor in zsh. Load it after compinit with: eval "$(gregor completion zsh)"
+# Names from the node are never evaluated; compadd quotes them.
+
+_gregor() {
+  local -a typed home found commands
+  local program at=3
+  typed=("${(@Q)words[1,CURRENT-1]}" "${(Q)PREFIX}")
+  program=${typed[1]/#\~\//$HOME/}
+
+  if ((CURRENT == 2)); then
+    commands=(
+      'start:run a node in the foreground'
+      'stop:stop the node'
+      'status:tell whether the node runs and is ready'
+      'drain:move leaders and clients away, then stop'
+      'reload:apply the changes of the configuration file'
+      'console:print the address of the console'
+      'shell:send a command to the node'
+      'format:format the log directories'
+      'check:check a configuration'
+      'demo:start a cluster on this machine'
+      'completion:print a completion script'
+      'version:show the version'
+      'help:show the help'
+    )
+    _describe command commands
+    return
+  fi
+  if [[ ${typed[-2]} == --home ]]; then
+    _directories
+    return
+  fi
+  case ${typed[2]} in
+    version | help) return 1 ;;
+    completion) compadd bash zsh; return ;;
+    shell) ;;
+    *)
+      [[ $PREFIX == -* ]] || { _files; return }
+      compadd -- ${(fu)"$("$program" "${typed[2]}" --help 2>/dev/null </dev/null | grep -oE -- '(^|[[ ])--[a-z][a-z-]*' | tr -d '[ ')"}
+      return
+      ;;
+  esac
+
+  if ((CURRENT == 3)) && [[ $PREFIX == -* ]]; then
+    compadd -- --home --help
+    return
+  fi
+  case ${typed[3]} in
+    --home) at=5 home=(--home "${typed[4]/#\~\//$HOME/}") ;;
+    --home=*) at=4 home=("${typed[3]}") ;;
+  esac
+  if [[ $PREFIX == /* ]]; then
+    _files
+    return
+  fi
+  found=(${(f)"$("$program" shell "${home[@]}" shell:suggest -- "${(@)typed[at,-1]}" 2>/dev/null </dev/null)"})
+  compadd -S '' -- ${(M)found:#*=}
+  compadd -- ${found:#*=}
+  ((${#found}))
+}
+
+if [[ ${funcstack[1]} == _gregor ]]; then
+  _gregor "$@"
+else
+  compdef _gregor gregor
+fi
