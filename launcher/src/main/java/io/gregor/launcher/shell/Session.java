@@ -63,8 +63,11 @@ public record Session(NodeSocket node, PrintStream out, PrintStream err) {
     /** Prints a reply each round, until nobody reads them. Only a failure of the first round ends it. */
     int repeat(Watch watch) throws IOException {
         int status = node.send(watch.asJson(), out, err);
-        while (status == 0 && !out.checkError() && !Thread.currentThread().isInterrupted()) {
+        while (status == 0 && !out.checkError()) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(watch.intervalMs()));
+            if (Thread.interrupted()) {
+                break;
+            }
             node.send(watch.asJson(), out, err);
         }
         return status;
