@@ -54,6 +54,7 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port) 
         List<String> all = new ArrayList<>();
         all.add("listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
         all.add("controller.quorum.voters=1@127.0.0.1:" + controllerPort);
+        all.add("gregor.http.listeners=");
         settings.config().forEach((key, value) -> all.add(key + "=" + value));
         return all;
     }
