@@ -59,6 +59,7 @@ public final class GregorProcess implements AutoCloseable {
     private static final int PORTS_OF_A_FORK = Integer.getInteger("gregor.it.ports", 2_000);
     private static final int FIRST_PORT =
             Integer.getInteger("gregor.it.first.port", 15_000) + (FORK - 1) * PORTS_OF_A_FORK;
+    private static final String NO_HTTP = "gregor.http.listeners=";
     private static final int LAST_PORT = FIRST_PORT + PORTS_OF_A_FORK;
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT));
@@ -160,6 +161,12 @@ public final class GregorProcess implements AutoCloseable {
                 distribution.resolve("config").resolve(config).toString(),
                 "--home",
                 home.toString()));
+        // Nodes would fight over the file's HTTP port. An older release refuses the key.
+        if (distribution.equals(DISTRIBUTION)
+                && config.equals("server.properties")
+                && overrides.stream().noneMatch(override -> override.startsWith(NO_HTTP))) {
+            command.addAll(List.of("--override", NO_HTTP));
+        }
         for (String override : overrides) {
             if (!override.startsWith(JVM_OPTION)) {
                 command.addAll(List.of("--override", override));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -31,9 +32,13 @@ public final class SharedNode {
     /** The node's {@code telemetry.max.bytes}. */
     public static final int TELEMETRY_MAX_BYTES = 64 * 1024;
 
+    /** The node's HTTP listener, without a path. */
+    public static final URI HTTP = URI.create("http://127.0.0.1:" + GregorProcess.freePort());
+
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final String[] SETTINGS = {
+        "gregor.http.listeners=" + HTTP,
         // Shorter intervals, so that a test waits for an event and not for a timer.
         "broker.heartbeat.interval.ms=1000",
         "broker.session.timeout.ms=6000",

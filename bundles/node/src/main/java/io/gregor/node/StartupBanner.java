@@ -1,6 +1,7 @@
 package io.gregor.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.http.HttpListeners;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
@@ -8,12 +9,15 @@ import io.gregor.internal.transport.BoundListeners;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.node.internal.start.NodeStart;
 import io.gregor.node.internal.start.StartupBannerText;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -47,6 +51,9 @@ public final class StartupBanner {
 
     @GuardedBy("lock")
     private boolean isPrinted;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable HttpListeners http;
 
     /** Waits for the roles of this node. */
     @Activate
@@ -95,6 +102,8 @@ public final class StartupBanner {
     }
 
     private void printWhenReady() {
+        HttpListeners listeners = http;
+        List<URI> httpAddresses = listeners == null ? List.of() : listeners.addresses();
         String banner;
         synchronized (lock) {
             if (isPrinted
@@ -103,7 +112,7 @@ public final class StartupBanner {
                 return;
             }
             isPrinted = true;
-            banner = text.of(bound);
+            banner = text.of(bound, httpAddresses);
         }
         LOGGER.info(
                 "node is ready: node={} tookMs={}",

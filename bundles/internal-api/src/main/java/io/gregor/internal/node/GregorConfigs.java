@@ -1,5 +1,7 @@
 package io.gregor.internal.node;
 
+import io.gregor.internal.http.HttpAddresses;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
@@ -56,9 +58,21 @@ public final class GregorConfigs {
     /** What a node must prove to know before another node installs code for it. It is never dynamic. */
     public static final String CLUSTER_SECRET_CONFIG = "gregor.cluster.secret";
 
+    /** The addresses for probes, metrics and the console, such as {@code http://127.0.0.1:9404}. */
+    public static final String HTTP_LISTENERS_CONFIG = "gregor.http.listeners";
+
     private static final int SHORTEST_SECRET = 16;
 
     private static final ConfigDef DEFINITION = new ConfigDef()
+            .define(
+                    HTTP_LISTENERS_CONFIG,
+                    ConfigDef.Type.LIST,
+                    "",
+                    ConfigDef.LambdaValidator.with(
+                            GregorConfigs::checkHttpAddresses,
+                            () -> "a list of http://host:port or https://host:port, such as http://127.0.0.1:9404"),
+                    ConfigDef.Importance.MEDIUM,
+                    "The addresses for probes, metrics and the console. There is none by default.")
             .define(
                     CLUSTER_SECRET_CONFIG,
                     ConfigDef.Type.PASSWORD,
@@ -139,6 +153,14 @@ public final class GregorConfigs {
                             + " of a bundle's authenticator.");
 
     private GregorConfigs() {}
+
+    private static void checkHttpAddresses(String key, Object value) {
+        try {
+            HttpAddresses.parse((List<?>) value);
+        } catch (IllegalArgumentException malformed) {
+            throw new ConfigException(key, value, "is not a list of http://host:port or https://host:port");
+        }
+    }
 
     /** Adds the keys to another definition, and returns that. */
     public static ConfigDef addTo(ConfigDef definition) {

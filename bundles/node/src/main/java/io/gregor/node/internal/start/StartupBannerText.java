@@ -4,6 +4,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.BoundListeners;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class StartupBannerText {
     }
 
     /** Returns the block, with the advertised addresses. */
-    public String of(Map<Role, BoundListeners> bound) {
+    public String of(Map<Role, BoundListeners> bound, List<URI> http) {
         StringBuilder text = new StringBuilder(System.lineSeparator());
         String roles = config.roles().stream().map(Role::property).collect(Collectors.joining(" and "));
         line(text, "Gregor is ready: node " + config.nodeId() + ", " + roles + " of cluster " + identity.clusterId());
@@ -36,8 +37,15 @@ public final class StartupBannerText {
                 entry(text, role.property() + " at", addresses(listeners.advertised()));
             }
         }
+        if (!http.isEmpty()) {
+            String addresses = http.stream().map(URI::toString).collect(Collectors.joining(", "));
+            entry(text, "HTTP at", addresses + " (/livez, /readyz, /metrics)");
+        }
         entry(text, "data in", config.logDirs().stream().map(Path::toString).collect(Collectors.joining(", ")));
         howToTry(text, bound);
+        if (!http.isEmpty()) {
+            entry(text, "console", command("console"));
+        }
         entry(text, "shell", command("shell"));
         entry(text, "stop", "Ctrl-C here, or " + command("stop"));
         return text.toString();

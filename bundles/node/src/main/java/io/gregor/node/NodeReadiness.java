@@ -1,0 +1,99 @@
+package io.gregor.node;
+
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Readiness;
+import io.gregor.internal.node.Role;
+import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.node.internal.operate.OwnReplicas;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/**
+ * Works out the node's {@link Readiness} when it is asked. Shared: any thread.
+ *
+ * <pre>
+ * starting ──▶ catching up ──▶ ready ◀──▶ fenced        any ──▶ draining ──▶ stopping
+ * </pre>
+ *
+ * A node that was ready stays so when a replica falls behind or the quorum loses its leader. Such trouble hits all nodes
+ * at once, and clients would be left with none.
+ */
+@Component(
+        immediate = true,
+        service = {Readiness.class, NodeReadiness.class})
+public final class NodeReadiness implements Readiness {
+    private final NodeConfig config;
+    private final BooleanSupplier isStopping;
+    private volatile boolean hasCaughtUp;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Map.Entry<Map<String, Object>, ListenersOpen>> open = List.of();
+
+    @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable KRaftMetadataCache metadata;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public NodeReadiness(BundleContext context, @Reference NodeConfig config) {
+        Bundle framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
+        this.config = config;
+        this.isStopping = () -> framework.getState() == Bundle.STOPPING;
+    }
+
+    NodeReadiness(NodeConfig config, BooleanSupplier isStopping) {
+        this.config = config;
+        this.isStopping = isStopping;
+    }
+
+    @Override
+    public State state() {
+        if (isStopping.getAsBoolean()) {
+            return new State(Phase.STOPPING, "");
+        }
+        MetadataImage image = image();
+        if (image.isEmpty()) {
+            return new State(Phase.STARTING, "waiting for the metadata of the controller quorum");
+        }
+        for (Role role : config.roles()) {
+            if (open.stream()
+                    .noneMatch(service -> role.property().equals(service.getKey().get(Role.PROPERTY)))) {
+                return new State(Phase.STARTING, "the " + role.property() + " takes no requests yet");
+            }
+        }
+        return config.roles().contains(Role.BROKER) ? ofBroker(image) : new State(Phase.READY, "");
+    }
+
+    private State ofBroker(MetadataImage image) {
+        BrokerRegistration broker = image.cluster().broker(config.nodeId());
+        if (broker == null || broker.fenced()) {
+            return new State(Phase.FENCED, "the controller does not count this broker as alive");
+        }
+        if (!hasCaughtUp) {
+            long behind = new OwnReplicas(image, config.nodeId()).behind();
+            if (behind > 0) {
+                return new State(Phase.CATCHING_UP, "replicas are not in sync yet: replicas=" + behind);
+            }
+            hasCaughtUp = true;
+        }
+        return new State(Phase.READY, "");
+    }
+
+    /** Empty until the node has read the metadata log up to the quorum's high watermark. */
+    private MetadataImage image() {
+        KRaftMetadataCache cache = metadata;
+        return cache == null ? MetadataImage.EMPTY : cache.currentImage();
+    }
+}
