@@ -37,8 +37,9 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Runs the group coordinator of this broker. After the first metadata image, it registers the {@link GroupCoordinator}
- * and the {@link GroupConfigManager} as services with the property {@code role}. Owned by the component's life cycle.
+ * Runs the group coordinator of this broker. After the first metadata image, it registers the {@link GroupCoordinator},
+ * the {@link GroupConfigManager} and the {@link PartitionMetadataClient} as services with the property {@code role}.
+ * Owned by the component's life cycle.
  */
 @Component(
         configurationPid = Configurations.BROKER,
@@ -52,6 +53,7 @@ public final class GroupCoordination {
     private final PartitionMetadataClient endOffsets;
     private final DeferredRegistration<GroupCoordinator> registration;
     private final DeferredRegistration<GroupConfigManager> configsRegistration;
+    private final DeferredRegistration<PartitionMetadataClient> endOffsetsRegistration;
     private final MetadataSubscription subscription;
 
     /** Builds the coordinator. The first metadata image starts it. */
@@ -83,6 +85,8 @@ public final class GroupCoordination {
         this.coordinator = EngineThread.call(() -> coordinators.groups(parts));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, GroupCoordinator.class, coordinator);
         this.configsRegistration = new DeferredRegistration<>(context, Role.BROKER, GroupConfigManager.class, configs);
+        this.endOffsetsRegistration =
+                new DeferredRegistration<>(context, Role.BROKER, PartitionMetadataClient.class, endOffsets);
         CoordinatorSubscriber subscriber = new CoordinatorSubscriber(
                 config.nodeId(),
                 Topic.GROUP_METADATA_TOPIC_NAME,
@@ -95,6 +99,7 @@ public final class GroupCoordination {
 
     private void registerServices() {
         configsRegistration.publish();
+        endOffsetsRegistration.publish();
         registration.publish();
     }
 
@@ -105,6 +110,7 @@ public final class GroupCoordination {
     @Deactivate
     public void stop() {
         registration.close();
+        endOffsetsRegistration.close();
         configsRegistration.close();
         subscription.close();
         coordinator.shutdown();

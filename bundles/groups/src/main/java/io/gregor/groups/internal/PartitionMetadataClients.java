@@ -8,7 +8,8 @@ import org.apache.kafka.server.util.timer.Timer;
 
 /**
  * Creates the client that looks up end offsets on any leader. The group coordinator needs them for the lag of share
- * groups. The client starts its thread and connects on the first lookup. Immutable.
+ * groups, and {@code /metrics} for that of the others. The client starts its thread and connects on the first lookup.
+ * Immutable.
  */
 public final class PartitionMetadataClients {
     private static final String CLIENT = "NetworkPartitionMetadataClient";

@@ -1,0 +1,58 @@
+package io.gregor.prometheus;
+
+import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.replication.Replicas;
+import io.gregor.prometheus.internal.GroupLag;
+import io.gregor.prometheus.internal.LagReader;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.apache.kafka.server.util.PartitionMetadataClient;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The lag of this broker's groups; a service while its group coordinator runs. Shared: any thread. */
+@Component(service = CoordinatedGroups.class)
+public final class CoordinatedGroups {
+    private static final Logger LOGGER = LoggerFactory.getLogger(CoordinatedGroups.class);
+
+    /** Well below Prometheus's default {@code scrape_timeout} of 10 seconds. */
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+
+    private final GroupCoordinator coordinator;
+    private final PartitionMetadataClient leaders;
+    private final Replicas replicas;
+
+    /** Reads nothing yet. */
+    @Activate
+    public CoordinatedGroups(
+            @Reference GroupCoordinator coordinator,
+            @Reference PartitionMetadataClient leaders,
+            @Reference Replicas replicas) {
+        this.coordinator = coordinator;
+        this.leaders = leaders;
+        this.replicas = replicas;
+    }
+
+    /** Empty while the coordinator or its client stops. */
+    List<GroupLag> lag() {
+        try {
+            return EngineThread.call(new LagReader(coordinator, leaders, this::highWatermark, LIMIT)::read);
+        } catch (RuntimeException fault) {
+            LOGGER.debug("consumer lag could not be read", fault);
+            return List.of();
+        }
+    }
+
+    private @Nullable Long highWatermark(TopicPartition partition) {
+        return replicas.isLeader(partition)
+                ? replicas.log(partition).map(UnifiedLog::highWatermark).orElse(null)
+                : null;
+    }
+}

@@ -1,0 +1,202 @@
+package io.gregor.prometheus.internal;
+
+import io.gregor.prometheus.internal.GroupLag.PartitionLag;
+import io.gregor.prometheus.internal.GroupLag.TopicLag;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.apache.kafka.server.util.PartitionMetadataClient;
+import org.apache.kafka.server.util.PartitionMetadataClient.OffsetResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the lag of the groups that this broker coordinates, once. Owned by the thread that scrapes. Leaves out what has
+ * no answer within the time limit, so that a broker that hangs does not take the other metrics with it.
+ */
+public final class LagReader {
+    private static final Logger LOGGER = LoggerFactory.getLogger(LagReader.class);
+    private static final List<String> TYPES = List.of("classic", "consumer", "streams");
+
+    private final GroupCoordinator coordinator;
+    private final PartitionMetadataClient leaders;
+    private final Function<TopicPartition, @Nullable Long> localEnd;
+    private final long deadlineNs;
+
+    /**
+     * @param localEnd returns the high watermark of a partition that this broker leads, and otherwise null
+     */
+    public LagReader(
+            GroupCoordinator coordinator,
+            PartitionMetadataClient leaders,
+            Function<TopicPartition, @Nullable Long> localEnd,
+            Duration limit) {
+        this.coordinator = coordinator;
+        this.leaders = leaders;
+        this.localEnd = localEnd;
+        this.deadlineNs = System.nanoTime() + limit.toNanos();
+    }
+
+    /** Blocks for at most the time limit. */
+    public List<GroupLag> read() {
+        ListGroupsResponseData listed = await(coordinator.listGroups(
+                context(ApiKeys.LIST_GROUPS), new ListGroupsRequestData().setTypesFilter(TYPES)));
+        if (listed == null) {
+            return List.of();
+        }
+        List<OffsetFetchResponseGroup> offsets = offsets(listed.groups());
+        Map<String, Integer> members = members(listed.groups());
+        // After the committed offsets, so that none of them is beyond its end.
+        Map<TopicPartition, Long> ends = ends(offsets);
+        List<GroupLag> all = new ArrayList<>();
+        for (OffsetFetchResponseGroup group : offsets) {
+            List<TopicLag> topics =
+                    group.topics().stream().map(topic -> lag(topic, ends)).toList();
+            all.add(new GroupLag(group.groupId(), members.get(group.groupId()), topics));
+        }
+        return all;
+    }
+
+    private List<OffsetFetchResponseGroup> offsets(List<ListedGroup> groups) {
+        RequestContext context = context(ApiKeys.OFFSET_FETCH);
+        List<CompletableFuture<OffsetFetchResponseGroup>> asked = new ArrayList<>();
+        for (ListedGroup group : groups) {
+            OffsetFetchRequestGroup allTopics =
+                    new OffsetFetchRequestGroup().setGroupId(group.groupId()).setTopics(null);
+            asked.add(coordinator.fetchOffsets(context, allTopics, false));
+        }
+        List<OffsetFetchResponseGroup> all = new ArrayList<>();
+        for (CompletableFuture<OffsetFetchResponseGroup> one : asked) {
+            OffsetFetchResponseGroup group = await(one);
+            if (group != null && isFine(group.errorCode())) {
+                all.add(group);
+            }
+        }
+        return all;
+    }
+
+    private Map<String, Integer> members(List<ListedGroup> groups) {
+        var classic = coordinator.describeGroups(context(ApiKeys.DESCRIBE_GROUPS), ids(groups, "classic"));
+        var consumer =
+                coordinator.consumerGroupDescribe(context(ApiKeys.CONSUMER_GROUP_DESCRIBE), ids(groups, "consumer"));
+        var streams = coordinator.streamsGroupDescribe(
+                context(ApiKeys.STREAMS_GROUP_DESCRIBE), ids(groups, "streams"), false);
+        Map<String, Integer> members = new HashMap<>();
+        awaitAll(classic).stream()
+                .filter(group -> isFine(group.errorCode()))
+                .forEach(group -> members.put(group.groupId(), group.members().size()));
+        awaitAll(consumer).stream()
+                .filter(group -> isFine(group.errorCode()))
+                .forEach(group -> members.put(group.groupId(), group.members().size()));
+        awaitAll(streams).stream()
+                .filter(group -> isFine(group.errorCode()))
+                .forEach(group -> members.put(group.groupId(), group.members().size()));
+        return members;
+    }
+
+    private static List<String> ids(List<ListedGroup> groups, String type) {
+        return groups.stream()
+                .filter(group -> group.groupType().equalsIgnoreCase(type))
+                .map(ListedGroup::groupId)
+                .toList();
+    }
+
+    private Map<TopicPartition, Long> ends(List<OffsetFetchResponseGroup> groups) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        Set<TopicPartition> elsewhere = new HashSet<>();
+        for (OffsetFetchResponseGroup group : groups) {
+            for (OffsetFetchResponseTopics topic : group.topics()) {
+                for (OffsetFetchResponsePartitions one : topic.partitions()) {
+                    TopicPartition partition = new TopicPartition(topic.name(), one.partitionIndex());
+                    if (ends.computeIfAbsent(partition, localEnd) == null) {
+                        elsewhere.add(partition);
+                    }
+                }
+            }
+        }
+        if (!elsewhere.isEmpty()) {
+            leaders.listLatestOffsets(elsewhere).forEach((partition, asked) -> {
+                OffsetResponse end = await(asked);
+                if (end != null && end.error() == Errors.NONE) {
+                    ends.put(partition, end.offset());
+                }
+            });
+        }
+        return ends;
+    }
+
+    private static TopicLag lag(OffsetFetchResponseTopics topic, Map<TopicPartition, Long> ends) {
+        List<PartitionLag> partitions = new ArrayList<>();
+        for (OffsetFetchResponsePartitions one : topic.partitions()) {
+            long offset = one.committedOffset();
+            if (isFine(one.errorCode()) && offset >= 0) {
+                Long end = ends.get(new TopicPartition(topic.name(), one.partitionIndex()));
+                partitions.add(
+                        new PartitionLag(one.partitionIndex(), offset, end == null ? null : Math.max(0, end - offset)));
+            }
+        }
+        return new TopicLag(topic.name(), partitions);
+    }
+
+    private static boolean isFine(short errorCode) {
+        return errorCode == Errors.NONE.code();
+    }
+
+    private <T> List<T> awaitAll(CompletableFuture<List<T>> answer) {
+        List<T> all = await(answer);
+        return all == null ? List.of() : all;
+    }
+
+    private <T> @Nullable T await(CompletableFuture<T> answer) {
+        try {
+            return answer.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException fault) {
+            LOGGER.debug("a part of the consumer lag is left out: reason={}", fault.toString());
+            return null;
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
+    }
+
+    /** The coordinator takes only the version from it; rights are checked by the handlers. */
+    private static RequestContext context(ApiKeys api) {
+        return new RequestContext(
+                new RequestHeader(api, api.latestVersion(), "metrics", 0),
+                "metrics",
+                InetAddress.getLoopbackAddress(),
+                KafkaPrincipal.ANONYMOUS,
+                ListenerName.normalised("metrics"),
+                SecurityProtocol.PLAINTEXT,
+                ClientInformation.EMPTY,
+                false);
+    }
+}

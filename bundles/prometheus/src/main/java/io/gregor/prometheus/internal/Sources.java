@@ -1,0 +1,20 @@
+package io.gregor.prometheus.internal;
+
+import com.yammer.metrics.core.MetricsRegistry;
+import io.gregor.internal.plugin.Plugins.Plugin;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.management.MBeanServer;
+import org.apache.kafka.common.metrics.Metrics;
+
+/**
+ * Where a node has its metrics. Immutable.
+ *
+ * @param groups may block
+ */
+public record Sources(
+        MetricsRegistry yammer,
+        Metrics kafka,
+        MBeanServer beans,
+        Supplier<List<Plugin>> plugins,
+        Supplier<List<GroupLag>> groups) {}
