@@ -12,23 +12,24 @@ abstract class Series {
     final String family;
     final Type type;
     final byte[] lineStart;
+    final Supplier<? extends @Nullable Object> source;
 
-    private Series(Name name, Type type) {
+    private Series(Name name, Type type, Supplier<? extends @Nullable Object> source) {
         // A family has a series for each partition, and needs its name once.
         this.family = name.family().intern();
         this.type = type;
         this.lineStart = name.lineStart();
+        this.source = source;
     }
 
-    /** Reads the metric and writes its lines. */
-    abstract void writeTo(Text text);
+    /** Writes the lines for a value of the source. */
+    abstract void write(Text text, @Nullable Object value);
 
     /** A series of numbers or booleans. */
     static Series number(Name name, Type type, Supplier<? extends @Nullable Object> source) {
-        return new Series(name, type) {
+        return new Series(name, type, source) {
             @Override
-            void writeTo(Text text) {
-                Object value = source.get();
+            void write(Text text, @Nullable Object value) {
                 if (value instanceof Number number) {
                     text.sample(lineStart, number.doubleValue());
                 } else if (value instanceof Boolean isSet) {
@@ -40,11 +41,11 @@ abstract class Series {
 
     /** A series with the value 1, which has the source's text in a label. */
     static Series text(Name name, String label, Supplier<? extends @Nullable Object> source) {
-        return new Series(name, Type.GAUGE) {
+        return new Series(name, Type.GAUGE, source) {
             @Override
-            void writeTo(Text text) {
-                if (source.get() instanceof String value) {
-                    text.sample(name.with(label, value).lineStart(), 1);
+            void write(Text text, @Nullable Object value) {
+                if (value instanceof String string) {
+                    text.sample(name.with(label, string).lineStart(), 1);
                 }
             }
         };
@@ -58,12 +59,13 @@ abstract class Series {
         }
         lines[lines.length - 2] = name.suffixed("_count").lineStart();
         lines[lines.length - 1] = name.suffixed("_sum").lineStart();
-        return new Series(name, Type.SUMMARY) {
+        return new Series(name, Type.SUMMARY, source) {
             @Override
-            void writeTo(Text text) {
-                double[] values = source.get();
-                for (int i = 0; values != null && i < lines.length; i++) {
-                    text.sample(lines[i], values[i]);
+            void write(Text text, @Nullable Object value) {
+                if (value instanceof double[] values) {
+                    for (int i = 0; i < lines.length; i++) {
+                        text.sample(lines[i], values[i]);
+                    }
                 }
             }
         };

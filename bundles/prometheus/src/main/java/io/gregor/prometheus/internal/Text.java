@@ -51,11 +51,6 @@ final class Text extends OutputStream {
         return length;
     }
 
-    /** Whether the text from this position to the end equals {@code other}. */
-    boolean endsWith(int from, byte[] other) {
-        return Arrays.equals(bytes, from, length, other, 0, other.length);
-    }
-
     /** Returns a copy of the text from this position to the end. */
     byte[] copy(int from) {
         return Arrays.copyOfRange(bytes, from, length);
