@@ -19,45 +19,77 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The client of {@code scrape-cost}. Arguments: bootstrap address, URL, the node's pid, partitions, scrapes. */
+/** The client of {@code scrape-cost}. Arguments: bootstrap address, URL, the node's pid, partitions. */
 public final class ScrapeCost {
     private static final String TOPIC = "orders";
-    private static final int SCRAPES_A_LINE = 50;
+    private static final String GROUP = "billing";
+    private static final int WARM_UP = 500;
+    private static final int SCRAPES = 60;
+
+    private static String url;
+    private static Path threads;
+
+    private interface Work {
+        void run() throws Exception;
+    }
 
     public static void main(String[] arguments) throws Exception {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", arguments[0], "max.block.ms", 300_000, "default.api.timeout.ms", 300_000);
-        Path threads = Path.of("/proc", arguments[2], "task");
+        url = arguments[1];
+        threads = Path.of("/proc", arguments[2], "task");
         int partitions = Integer.parseInt(arguments[3]);
-        int scrapes = Integer.parseInt(arguments[4]);
         try (Admin admin = Admin.create(settings);
                 var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             admin.createTopics(List.of(new NewTopic(TOPIC, partitions, (short) 1))).all().get();
-            List<Double> timesMs = new ArrayList<>();
-            for (int scrape = 1; scrape <= scrapes; scrape++) {
-                Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+            Work write = () -> {
                 for (int partition = 0; partition < partitions; partition++) {
                     producer.send(new ProducerRecord<>(TOPIC, partition, "key", "v".repeat(partition % 97)));
-                    long offset = (long) (Math.random() * scrape);
-                    offsets.put(new TopicPartition(TOPIC, partition), new OffsetAndMetadata(offset));
                 }
                 producer.flush();
-                admin.alterConsumerGroupOffsets("billing", offsets).all().get();
-                Map<Path, Long> before = cpuNs(threads);
-                byte[] gzip = scrape(arguments[1]);
-                timesMs.add(cpuNs(threads).entrySet().stream()
-                                .mapToLong(one -> one.getValue() - before.getOrDefault(one.getKey(), 0L))
-                                .sum()
-                        / 1e6);
-                if (scrape == 1 || scrape % SCRAPES_A_LINE == 0 || scrape == scrapes) {
-                    print(scrape, timesMs, gzip);
-                    timesMs.clear();
+            };
+            Work writeAndCommit = () -> {
+                write.run();
+                Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+                for (int partition = 0; partition < partitions; partition++) {
+                    long offset = (long) (Math.random() * SCRAPES);
+                    offsets.put(new TopicPartition(TOPIC, partition), new OffsetAndMetadata(offset));
                 }
-            }
+                admin.alterConsumerGroupOffsets(GROUP, offsets).all().get();
+            };
+            write.run();
+            measure("the first scrape", 1, () -> {});
+            measure("warming up", WARM_UP, () -> {});
+            measure("without traffic", SCRAPES, () -> {});
+            measure("every partition written", SCRAPES, write);
+            measure("and committed by a group", SCRAPES, writeAndCommit);
         }
     }
 
-    private static byte[] scrape(String url) throws IOException {
+    private static void measure(String name, int scrapes, Work between) throws Exception {
+        List<Double> timesMs = new ArrayList<>();
+        byte[] gzip = {};
+        while (timesMs.size() < scrapes) {
+            between.run();
+            Map<Path, Long> before = cpuNs();
+            gzip = scrape();
+            long spentNs = cpuNs().entrySet().stream()
+                    .mapToLong(one -> one.getValue() - before.getOrDefault(one.getKey(), 0L))
+                    .sum();
+            timesMs.add(spentNs / 1e6);
+        }
+        timesMs.sort(null);
+        String text = new String(new GZIPInputStream(new ByteArrayInputStream(gzip)).readAllBytes());
+        System.out.printf(
+                "%-26s %6.1f ms, %d series, %d bytes, %d with gzip%n",
+                name,
+                timesMs.get(scrapes / 2),
+                text.lines().filter(line -> !line.startsWith("#")).count(),
+                text.length(),
+                gzip.length);
+    }
+
+    private static byte[] scrape() throws IOException {
         URLConnection connection = URI.create(url).toURL().openConnection();
         connection.setRequestProperty("Accept", "application/openmetrics-text");
         connection.setRequestProperty("Accept-Encoding", "gzip");
@@ -66,7 +98,7 @@ public final class ScrapeCost {
         }
     }
 
-    private static Map<Path, Long> cpuNs(Path threads) throws IOException {
+    private static Map<Path, Long> cpuNs() throws IOException {
         Map<Path, Long> all = new HashMap<>();
         try (Stream<Path> listed = Files.list(threads)) {
             for (Path thread : listed.toList()) {
@@ -80,18 +112,5 @@ public final class ScrapeCost {
             }
         }
         return all;
-    }
-
-    private static void print(int last, List<Double> timesMs, byte[] gzip) throws IOException {
-        String text = new String(new GZIPInputStream(new ByteArrayInputStream(gzip)).readAllBytes());
-        timesMs.sort(null);
-        System.out.printf(
-                "scrapes %d to %d: %.1f ms, %d series, %d bytes, %d with gzip%n",
-                last - timesMs.size() + 1,
-                last,
-                timesMs.get(timesMs.size() / 2),
-                text.lines().filter(line -> !line.startsWith("#")).count(),
-                text.length(),
-                gzip.length);
     }
 }
