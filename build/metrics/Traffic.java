@@ -30,7 +30,7 @@ public final class Traffic {
         Admin admin = Admin.create(common);
         admin.createTopics(List.of(new NewTopic(TOPIC, 3, (short) 1))).all().get();
         var producer = new KafkaProducer<String, String>(with(common, Map.of("transactional.id", "writer")));
-        var classic = new KafkaConsumer<>(with(common, Map.of("group.id", "a \"classic\" \\ group")));
+        var classic = new KafkaConsumer<>(with(common, Map.of("group.id", "\"odd\" \\ \n\r\0 \u00fc")));
         var modern = new KafkaConsumer<>(with(common, Map.of("group.id", "modern", "group.protocol", "consumer")));
         var share = new KafkaShareConsumer<>(with(common, Map.of("group.id", "share")));
         producer.initTransactions();
