@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The distribution carries its manual, and accounts for every library in it. */
 class DistributionIT {
     private static final Path ENGINE_LIBRARIES = Path.of("../bundles/engine/target/lib");
+    private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/prometheus/target/lib");
 
     @Test
     void archiveHasTheManualAndTheLicences() throws IOException {
@@ -67,10 +68,11 @@ class DistributionIT {
         assertThat(listed).filteredOn(jar -> !jar.startsWith("example-")).containsExactlyInAnyOrderElementsOf(jars());
     }
 
-    /** The jars that a node runs with, including those that the engine repacks. */
+    /** The jars that a node runs with, including those that bundles repack. */
     private static List<String> jars() throws IOException {
         List<String> jars = new ArrayList<>();
-        for (Path folder : List.of(DISTRIBUTION.resolve("lib"), DISTRIBUTION.resolve("bundles"), ENGINE_LIBRARIES)) {
+        for (Path folder : List.of(
+                DISTRIBUTION.resolve("lib"), DISTRIBUTION.resolve("bundles"), ENGINE_LIBRARIES, PROMETHEUS_LIBRARIES)) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".jar"))
