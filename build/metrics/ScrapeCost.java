@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,8 +24,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class ScrapeCost {
     private static final String TOPIC = "orders";
     private static final String GROUP = "billing";
+    private static final Pattern SCRAPING = Pattern.compile("HTTP-Dispatcher|gregor-http|group-coordinat|VM Thread");
     private static final int WARM_UP = 500;
-    private static final int SCRAPES = 60;
+    private static final int SCRAPES = 40;
 
     private static String url;
     private static Path threads;
@@ -103,7 +105,7 @@ public final class ScrapeCost {
         try (Stream<Path> listed = Files.list(threads)) {
             for (Path thread : listed.toList()) {
                 try {
-                    if (!Files.readString(thread.resolve("comm")).contains("CompilerThre")) {
+                    if (SCRAPING.matcher(Files.readString(thread.resolve("comm"))).lookingAt()) {
                         all.put(thread, Long.valueOf(Files.readString(thread.resolve("schedstat")).split(" ")[0]));
                     }
                 } catch (IOException ended) {

@@ -108,7 +108,9 @@ class PrometheusIT {
         HttpURLConnection request = open("/metrics?name[]=kafka_server_kafkaserver_brokerstate");
 
         assertThat(request.getContentType()).startsWith("text/plain; version=0.0.4");
-        assertThat(request.getInputStream()).hasContent("""
+        assertThat(request.getInputStream())
+                .hasContent(
+                        """
                 # TYPE kafka_server_kafkaserver_brokerstate gauge
                 kafka_server_kafkaserver_brokerstate 3
                 """);
@@ -125,15 +127,18 @@ class PrometheusIT {
 
     /** Scrapes as Prometheus does. */
     private static void awaitPage(Consumer<String> check) {
-        await().atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            HttpURLConnection request = open("/metrics");
-            request.setRequestProperty("Accept", "application/openmetrics-text;version=1.0.0,*/*;q=0.1");
-            request.setRequestProperty("Accept-Encoding", "gzip");
-            assertThat(request.getResponseCode()).isEqualTo(HttpURLConnection.HTTP_OK);
-            try (InputStream body = new GZIPInputStream(request.getInputStream())) {
-                check.accept(new String(body.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        });
+        await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> {
+                    HttpURLConnection request = open("/metrics");
+                    request.setRequestProperty("Accept", "application/openmetrics-text;version=1.0.0,*/*;q=0.1");
+                    request.setRequestProperty("Accept-Encoding", "gzip");
+                    assertThat(request.getResponseCode()).isEqualTo(HttpURLConnection.HTTP_OK);
+                    try (InputStream body = new GZIPInputStream(request.getInputStream())) {
+                        check.accept(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+                    }
+                });
     }
 
     private static HttpURLConnection open(String path) throws IOException {

@@ -107,7 +107,10 @@ final class BeanMetrics {
             return ofGregor(object, bean);
         } else if (bean.name().endsWith("PerSec") || bean.name().endsWith("Percent")) {
             return KafkaNames.meter(
-                    bean, attribute(object, "Count"), attribute(object, "MeanRate"), attribute(object, "OneMinuteRate"));
+                    bean,
+                    attribute(object, "Count"),
+                    attribute(object, "MeanRate"),
+                    attribute(object, "OneMinuteRate"));
         } else if (bean.tags().containsKey(REQUEST)) {
             return KafkaNames.histogram(bean, () -> summary(object));
         }

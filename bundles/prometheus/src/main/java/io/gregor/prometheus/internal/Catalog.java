@@ -37,7 +37,8 @@ final class Catalog {
         yammer.update(changes.ofYammer());
         beans.update(changes.ofBeans());
         kafka.update(List.copyOf(sources.kafka().metrics().values()));
-        plugins.update(sources.plugins().get().stream().map(Catalog::state).distinct().toList());
+        plugins.update(
+                sources.plugins().get().stream().map(Catalog::state).distinct().toList());
         if (groups != null) {
             lag.update(groups);
         }

@@ -30,8 +30,9 @@ final class JvmMetrics {
     private static final String OPEN_FILES = "process_open_fds";
     private static final File DESCRIPTORS = new File("/proc/self/fd");
 
-    /** The library lists every open file, and stops all threads a second time for a subset of the deadlocks. */
-    private static final Set<String> TOO_DEAR = Set.of(OPEN_FILES, "jvm_threads_deadlocked_monitor");
+    /** The library lists every open file, and stops all threads to look for deadlocks. */
+    private static final Set<String> TOO_DEAR =
+            Set.of(OPEN_FILES, "jvm_threads_deadlocked", "jvm_threads_deadlocked_monitor");
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
 
@@ -65,9 +66,12 @@ final class JvmMetrics {
     /** The names of JMX exporters before version 1, which dashboards still use. */
     private static void addOldNames(Families families, String area, Supplier<MemoryUsage> usage) {
         Name bytes = new Name("jvm_memory_bytes", Map.of("area", area));
-        families.add(Series.number(bytes.suffixed("_used"), Type.GAUGE, () -> usage.get().getUsed()));
-        families.add(Series.number(bytes.suffixed("_committed"), Type.GAUGE, () -> usage.get().getCommitted()));
-        families.add(Series.number(bytes.suffixed("_max"), Type.GAUGE, () -> usage.get().getMax()));
+        families.add(Series.number(
+                bytes.suffixed("_used"), Type.GAUGE, () -> usage.get().getUsed()));
+        families.add(Series.number(
+                bytes.suffixed("_committed"), Type.GAUGE, () -> usage.get().getCommitted()));
+        families.add(Series.number(
+                bytes.suffixed("_max"), Type.GAUGE, () -> usage.get().getMax()));
     }
 
     /** Reads the metrics of these names, or all without a name. */

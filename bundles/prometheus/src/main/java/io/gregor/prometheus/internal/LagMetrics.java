@@ -22,16 +22,14 @@ final class LagMetrics {
     private record PartitionKey(String group, String topic, int partition) {}
 
     LagMetrics(Families families) {
-        groups = new Rows<>(
-                families, group -> Map.of("consumergroup", group), Map.of("members", GroupLag::members));
+        groups = new Rows<>(families, group -> Map.of("consumergroup", group), Map.of("members", GroupLag::members));
         topics = new Rows<>(
                 families,
                 key -> Map.of("consumergroup", key.group(), "topic", key.topic()),
                 Map.of("current_offset_sum", LagMetrics::offsetSum, "lag_sum", LagMetrics::lagSum));
         partitions = new Rows<>(
                 families,
-                key -> Map.of(
-                        "consumergroup", key.group(), "topic", key.topic(), "partition", "" + key.partition()),
+                key -> Map.of("consumergroup", key.group(), "topic", key.topic(), "partition", "" + key.partition()),
                 Map.of("current_offset", PartitionLag::offset, "lag", PartitionLag::lag));
     }
 
@@ -81,8 +79,8 @@ final class LagMetrics {
         Rows(Families families, Function<K, Map<String, String>> labels, Map<String, Column<R>> columns) {
             series = families.group(key -> {
                 List<Series> all = new ArrayList<>();
-                columns.forEach((name, column) -> all.add(
-                        Series.number(new Name(PREFIX + name, labels.apply(key)), Type.GAUGE, () -> read(key, column))));
+                columns.forEach((name, column) -> all.add(Series.number(
+                        new Name(PREFIX + name, labels.apply(key)), Type.GAUGE, () -> read(key, column))));
                 return all;
             });
         }

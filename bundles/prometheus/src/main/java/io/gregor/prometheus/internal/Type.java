@@ -16,8 +16,7 @@ enum Type {
 
     /** The line that starts a family. */
     byte[] line(String family, boolean isOpenMetrics) {
-        String name =
-                isOpenMetrics && this == COUNTER ? family.substring(0, family.length() - TOTAL.length()) : family;
+        String name = isOpenMetrics && this == COUNTER ? family.substring(0, family.length() - TOTAL.length()) : family;
         String type = isOpenMetrics && this == UNTYPED ? "unknown" : name().toLowerCase(Locale.ROOT);
         return ("# TYPE " + name + ' ' + type + '\n').getBytes(StandardCharsets.UTF_8);
     }

@@ -19,7 +19,8 @@ class KafkaNamesTest {
         node.gauge("kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica", () -> 7);
 
         assertThat(node.samples())
-                .containsExactly("kafka_server_replicafetchermanager_maxlag{clientId=\"Replica\",clientid=\"Replica\"} 7");
+                .containsExactly(
+                        "kafka_server_replicafetchermanager_maxlag{clientId=\"Replica\",clientid=\"Replica\"} 7");
     }
 
     @Test

@@ -43,7 +43,16 @@ class ScraperTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0,0", "10,10", "-1,-1.0", "0.25,0.25", "NaN,NaN", "Infinity,+Inf", "-Infinity,-Inf", "1e15,1000000000000000"})
+    @CsvSource({
+        "0,0",
+        "10,10",
+        "-1,-1.0",
+        "0.25,0.25",
+        "NaN,NaN",
+        "Infinity,+Inf",
+        "-Infinity,-Inf",
+        "1e15,1000000000000000"
+    })
     void writesNumbersAsPrometheusReadsThem(double value, String written) throws IOException {
         node.gauge(GAUGE, () -> value);
 
