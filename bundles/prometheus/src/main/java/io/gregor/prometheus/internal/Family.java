@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** The series of one name. Owned by the thread that scrapes. */
 final class Family {
-    /** From this size a family is a part of its own, which is neither written nor compressed again while its values stay. */
+    /** From this size a family is a part of its own, which is reused while its values stay. */
     private static final int OWN_PART_BYTES = 4096;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Family.class);

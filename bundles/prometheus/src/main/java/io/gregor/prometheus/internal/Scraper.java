@@ -21,7 +21,7 @@ public final class Scraper implements AutoCloseable {
     private final Sources sources;
     private final Changes changes;
 
-    /** Soft, because it holds on to the gauges of deleted logs and of removed plugins until a scrape that may not come. */
+    /** Soft, because it keeps the gauges of deleted logs and removed plugins until a scrape that may not come. */
     @GuardedBy("this")
     private SoftReference<@Nullable Catalog> kept = new SoftReference<>(null);
 

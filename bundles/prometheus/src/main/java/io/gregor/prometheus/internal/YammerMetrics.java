@@ -15,7 +15,7 @@ import java.util.Map;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
-/** The series of Yammer's registry, which has the metrics of logs, partitions and topics. Owned by the thread that scrapes. */
+/** The series of Yammer's registry: logs, partitions, topics and more. Owned by the thread that scrapes. */
 final class YammerMetrics {
     private final MetricsRegistry registry;
     private final Families.Group<Named> group;
