@@ -28,7 +28,9 @@
       <property name="scope" value="public"/>
     </module>
     <module name="IllegalImport">
-      <property name="illegalPkgs" value="scala, kafka"/>
+      <!-- The engine has a few types of kafka.metrics and kafka.utils in Java. -->
+      <property name="regexp" value="true"/>
+      <property name="illegalPkgs" value="scala, kafka(?!\.(metrics|utils)\.)"/>
     </module>
     <module name="UnusedImports"/>
   </module>

@@ -1,8 +1,10 @@
 package io.gregor.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -113,11 +115,14 @@ class ImportRuleTest {
                 .check(product);
     }
 
+    /** The engine has the types of {@code kafka.metrics.reporters} in Java. */
     @Test
     void noBundleUsesTheScalaCore() {
         noClasses()
                 .should()
-                .dependOnClassesThat(resideInAnyPackage("kafka..", "scala.."))
+                .dependOnClassesThat(resideInAnyPackage("kafka..", "scala..")
+                        .and(not(nameMatching(
+                                "kafka\\.(metrics\\.KafkaMetricsReporter(MBean)?|utils\\.VerifiableProperties)"))))
                 .check(product);
     }
 
