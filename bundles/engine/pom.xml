@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>engine</artifactId>
-  <description>Apache Kafka's published Java libraries as one bundle, with an activator and an adapter for remote storage.</description>
+  <description>Apache Kafka's published Java libraries as one bundle, with an activator, adapters for remote storage and Yammer, and the types of Yammer reporters.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,18 @@
       <artifactId>lz4-java</artifactId>
       <version>${lz4.version}</version>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.yammer.metrics</groupId>
+      <artifactId>metrics-core</artifactId>
+      <version>2.2.0</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Kafka's validators of OAUTHBEARER need it, and its pom does not name it. -->
     <dependency>

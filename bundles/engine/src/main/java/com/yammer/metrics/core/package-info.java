@@ -1,0 +1,2 @@
+/** One adapter that needs Yammer's package-private constructors. */
+package com.yammer.metrics.core;

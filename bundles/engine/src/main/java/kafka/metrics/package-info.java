@@ -1,0 +1,2 @@
+/** The interfaces of Kafka's Scala core that {@code kafka.metrics.reporters} implement, in Java. */
+package kafka.metrics;
