@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,18 +17,27 @@ public record DeployFolder(Path folder) {
         return new DeployFolder(home.resolve("deploy"));
     }
 
-    /** Lists the jars for an error message: {@code /srv/gregor/deploy has a.jar, b.jar}. Reads the disk. */
-    public String content() {
-        List<String> jars = jars();
-        return folder + (jars.isEmpty() ? " has no jar" : " has " + String.join(", ", jars));
+    /** Whether a directory of this name in it is a plugin. Hidden ones may be in the making, or belong to a volume. */
+    public static boolean isPluginFolder(String name) {
+        return !name.startsWith(".") && !name.endsWith(".removed") && !name.equals("lost+found");
     }
 
-    private List<String> jars() {
+    /** Lists the plugins for an error message: {@code /srv/gregor/deploy has a.jar, b/}. Reads the disk. */
+    public String content() {
+        List<String> names = plugins().stream()
+                .map(plugin -> plugin.getFileName() + (Files.isDirectory(plugin) ? "/" : ""))
+                .toList();
+        return folder + (names.isEmpty() ? " has no jar" : " has " + String.join(", ", names));
+    }
+
+    /** The jars and the folders that are plugins, sorted. Reads the disk. */
+    public List<Path> plugins() {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.endsWith(".jar"))
+            return files.filter(file -> Files.isDirectory(file)
+                            ? isPluginFolder(String.valueOf(file.getFileName()))
+                            : file.toString().endsWith(".jar"))
                     .sorted()
-                    .collect(Collectors.toList());
+                    .toList();
         } catch (IOException none) {
             return List.of();
         }
