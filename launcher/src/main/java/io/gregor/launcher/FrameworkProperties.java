@@ -39,19 +39,22 @@ final class FrameworkProperties {
         properties.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
         properties.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, String.join(",", classPathPackages()));
         properties.put("ds.lock.timeout.milliseconds", SLOWEST_ACTIVATION_MS);
-        watchDeploy(properties, arguments.home().resolve("deploy"));
+        watchDeploy(properties, arguments.home());
         properties.put("felix.log.level", "2");
         properties.put("felix.log.logger", new FrameworkLog());
         return properties;
     }
 
-    /** Has FileInstall report jars to the {@code plugins} bundle: once at its start, then by polling. */
-    private static void watchDeploy(Map<String, Object> properties, Path directory) {
-        properties.put("felix.fileinstall.dir", directory.toString());
+    /** Has FileInstall report jars and folders to the {@code plugins} bundle: once at its start, then by polling. */
+    private static void watchDeploy(Map<String, Object> properties, Path home) {
+        properties.put("felix.fileinstall.dir", home.resolve("deploy").toString());
         properties.put("felix.fileinstall.filter", ".*\\.jar");
         properties.put("felix.fileinstall.poll", DEPLOY_POLL_MS);
         properties.put("felix.fileinstall.noInitialDelay", "true");
-        properties.put("felix.fileinstall.subdir.mode", "skip");
+        // The only mode that reports a folder as a whole. The jar that it makes of it is not used.
+        properties.put("felix.fileinstall.subdir.mode", "jar");
+        properties.put(
+                "felix.fileinstall.tmpdir", home.resolve("run/tmp/fileinstall").toString());
         // With NIO2, file events are not filtered when a file replaces one that existed at startup.
         properties.put("felix.fileinstall.disableNio2", "true");
         properties.put("felix.fileinstall.enableConfigSave", "false");

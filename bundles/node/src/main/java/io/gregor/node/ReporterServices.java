@@ -3,9 +3,12 @@ package io.gregor.node;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.plugin.NamedService;
+import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.plugin.YammerViews;
 import io.gregor.node.internal.start.ClientTelemetryReceivers;
 import io.gregor.node.internal.start.NodeMetrics;
 import java.util.HashMap;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
+import org.apache.kafka.common.metrics.JmxReporter;
 import org.apache.kafka.common.metrics.KafkaMetricsContext;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.MetricsReporter;
@@ -63,9 +67,14 @@ public final class ReporterServices implements NodeReconfigurable {
             policyOption = ReferencePolicyOption.GREEDY)
     void bindReporter(ServiceReference<MetricsReporter> reference, MetricsReporter reporter) {
         try {
+            if (!(reporter instanceof JmxReporter)) {
+                YammerViews.INSTANCE.addReader(reporter);
+            }
             NamedService.configure(reference, reporter, config.values());
             reporter.contextChange(context);
-            metrics.addReporter(reporter);
+            EngineThread.run(
+                    PluginClasses.contextFor(reporter.getClass(), Metrics.class.getClassLoader()),
+                    () -> metrics.addReporter(reporter));
             if (reporter instanceof ClusterResourceListener listener) {
                 listener.onUpdate(cluster);
             }
@@ -90,6 +99,7 @@ public final class ReporterServices implements NodeReconfigurable {
                     reporter.getClass().getName(),
                     fault);
         }
+        YammerViews.INSTANCE.removeReader(reporter);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.gregor.plugins;
 
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.plugins.internal.named.BundleClassLoader;
 import java.time.Duration;
 import java.util.List;
-import org.osgi.framework.Bundle;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -35,7 +35,7 @@ public final class BundleClasses implements PluginClasses {
             deployed.awaitInstalled(LIMIT);
             isInstalled = true;
         }
-        List<Bundle> now = deployed.newestFirst();
+        List<PluginCode> now = deployed.newestFirst();
         Known last = known;
         if (last.bundles() != now) {
             last = new Known(now, new BundleClassLoader(deployed::newestFirst));
@@ -45,5 +45,5 @@ public final class BundleClasses implements PluginClasses {
     }
 
     /** A loader and the bundles for which it was created. Immutable. */
-    private record Known(List<Bundle> bundles, ClassLoader loader) {}
+    private record Known(List<PluginCode> bundles, ClassLoader loader) {}
 }

@@ -1,14 +1,17 @@
 package io.gregor.plugins;
 
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.plugins.internal.code.PluginCode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.osgi.framework.Bundle;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,11 +25,22 @@ public final class DeployedBundles {
     private static final Logger LOGGER = LoggerFactory.getLogger(DeployedBundles.class);
 
     private final List<Runnable> afterSwitch = new CopyOnWriteArrayList<>();
-    private volatile List<Bundle> newestFirst = List.of();
+    private volatile List<PluginCode> newestFirst = List.of();
     private volatile Supplier<CompletableFuture<Void>> installBarrier = () -> CompletableFuture.completedFuture(null);
+    private volatile Supplier<@Nullable NodeConfig> config = () -> null;
+
+    /** The configuration in effect, with which new instances are configured. */
+    NodeConfig configOr(NodeConfig atStart) {
+        return Objects.requireNonNullElse(config.get(), atStart);
+    }
+
+    /** Sets the source of {@link #configOr}. */
+    void config(Supplier<@Nullable NodeConfig> inEffect) {
+        config = inEffect;
+    }
 
     /** Deployed and trial bundles, started or not. For each name the serving version comes first, then the newest. */
-    List<Bundle> newestFirst() {
+    List<PluginCode> newestFirst() {
         return newestFirst;
     }
 
@@ -55,7 +69,7 @@ public final class DeployedBundles {
         afterSwitch.remove(action);
     }
 
-    void replace(List<Bundle> bundles) {
+    void replace(List<PluginCode> bundles) {
         if (!bundles.equals(newestFirst)) {
             newestFirst = List.copyOf(bundles);
             afterSwitch.forEach(Runnable::run);

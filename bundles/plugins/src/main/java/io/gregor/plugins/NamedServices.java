@@ -4,16 +4,19 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.change.PreparedChanges;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.NamedService;
+import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.plugins.internal.named.NamedClass;
 import io.gregor.plugins.internal.named.NamedReporters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigException;
@@ -36,12 +39,15 @@ import org.osgi.service.component.annotations.Reference;
  * services. This happens before a role starts, so before any listener takes requests. If a class cannot be
  * instantiated, the node refuses to start.
  *
- * <p>Shared: the deployer thread and the reconfiguration thread, under a lock. They hold it while plugin code runs,
- * which may be slow, but no other thread waits for it.
+ * <p>Shared: the threads of the deployer and the reconfiguration thread, under a lock. They hold it while plugin code
+ * runs, which may be slow, but no other thread waits for it.
  */
 @Component(immediate = true)
-public final class NamedServices implements NodeReconfigurable {
+public final class NamedServices implements NodeReconfigurable, PluginClassUser {
+    private static final long LOCK_LIMIT_S = 10;
+
     private final BundleContext context;
+    private final NodeConfig atStart;
     private final PluginClasses classes;
     private final DeployedBundles deployed;
     private final Runnable afterSwitch = this::switched;
@@ -62,6 +68,7 @@ public final class NamedServices implements NodeReconfigurable {
             @Reference PluginClasses classes,
             @Reference DeployedBundles deployed) {
         this.context = context;
+        this.atStart = config;
         this.deployed = deployed;
         this.classes = classes;
         this.reporters = new NamedReporters(context);
@@ -94,9 +101,9 @@ public final class NamedServices implements NodeReconfigurable {
     private <T extends Configurable> void add(NodeConfig config, String key, Class<T> type, ClassLoader loader) {
         NamedService named = NamedService.of(config.values(), key);
         if (named.isConfigured()) {
-            NamedClass<T> made = new NamedClass<>(named, type, config.values().originals(), false);
-            made.make(loader);
-            made.register(context);
+            NamedClass<T> made = new NamedClass<>(context, named, type, false);
+            made.make(loader, config);
+            made.register();
             keys.add(made);
         }
     }
@@ -113,12 +120,37 @@ public final class NamedServices implements NodeReconfigurable {
         }
     }
 
+    @GuardedBy("lock")
+    private List<NamedClass<?>> all() {
+        List<NamedClass<?>> all = new ArrayList<>(keys);
+        all.addAll(reporters.all());
+        return all;
+    }
+
+    /** A plugin that hangs while it is configured keeps the lock, and must not stop the deployer. */
     private void switched() {
+        try {
+            if (!lock.tryLock(LOCK_LIMIT_S, TimeUnit.SECONDS)) {
+                return;
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        try {
+            all().forEach(named -> named.refresh(classes.loader(), deployed.configOr(atStart)));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public PreparedChange prepareClasses(ClassLoader next) {
+        NodeConfig config = deployed.configOr(atStart);
         lock.lock();
         try {
-            ClassLoader loader = classes.loader();
-            keys.forEach(key -> key.refresh(context, loader));
-            reporters.refresh(loader);
+            return underLock(
+                    PreparedChanges.inOrder(PreparedChanges.prepareAll(all(), named -> named.prepare(next, config))));
         } finally {
             lock.unlock();
         }

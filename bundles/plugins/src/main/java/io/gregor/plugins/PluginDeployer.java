@@ -9,11 +9,14 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.BundleUse;
+import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.Deployer;
+import io.gregor.plugins.internal.code.PluginCode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deploys the jars in {@code deploy/}. FileInstall reports added, changed and deleted files, and this component passes
+ * Deploys the jars and folders in {@code deploy/}. FileInstall reports added, changed and deleted files, and this component passes
  * them to the deployer thread. Shared: any thread.
  */
 @Component(immediate = true, service = ArtifactInstaller.class, property = "service.ranking:Integer=2147483647")
@@ -88,6 +91,7 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
         services.add(Plugins.class, deployer);
         services.add(RolloutKind.class, deployer.rollouts());
         deployed.installBarrier(deployer::whenInstalled);
+        deployed.config(this::config);
         deployer.start();
         makeDirectory();
     }
@@ -135,17 +139,29 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
 
     @Override
     public void install(File artifact) {
-        deployer.changed(artifact.toPath());
+        update(artifact);
     }
 
+    /** For a folder, {@link #canHandle} was given a jar that FileInstall has made of it. */
     @Override
     public void update(File artifact) {
-        deployer.changed(artifact.toPath());
+        if (artifact.isDirectory() ? DeployFolder.isPluginFolder(artifact.getName()) : canHandle(artifact)) {
+            deployer.changed(artifact.toPath());
+        }
     }
 
     @Override
     public void uninstall(File artifact) {
         deployer.gone(artifact.toPath());
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindClassUser(PluginClassUser user) {
+        deployer.classSwitch().add(user);
+    }
+
+    void unbindClassUser(PluginClassUser user) {
+        deployer.classSwitch().remove(user);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -230,9 +246,14 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
     }
 
     @Override
-    public long swapTimeoutMs() {
+    public @Nullable NodeConfig config() {
         LiveConfig live = liveConfig;
-        NodeConfig known = live == null ? config : live.current();
+        return live == null ? config : live.current();
+    }
+
+    @Override
+    public long swapTimeoutMs() {
+        NodeConfig known = config();
         return known == null
                 ? GregorConfigs.HANDLER_SWAP_TIMEOUT_MS_DEFAULT
                 : known.values().getLong(GregorConfigs.HANDLER_SWAP_TIMEOUT_MS_CONFIG);
@@ -245,7 +266,7 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
     }
 
     @Override
-    public void installed(List<Bundle> bundles) {
+    public void installed(List<PluginCode> bundles) {
         deployed.replace(bundles);
     }
 }

@@ -3,12 +3,12 @@ package io.gregor.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.plugins.internal.code.PluginCode;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.osgi.framework.Bundle;
 
 class BundleClassesTest {
     @TempDir
@@ -24,21 +24,21 @@ class BundleClassesTest {
 
     @Test
     void findsAClassInTheNewestBundleThatHasIt() throws Exception {
-        Bundle without = CompiledBundle.empty();
-        Bundle newer = CompiledBundle.of(folder, "A", "public class A {}");
-        Bundle older = CompiledBundle.of(folder, "A", "public class A {}");
+        PluginCode without = CompiledBundle.empty();
+        PluginCode newer = CompiledBundle.of(folder, "A", "public class A {}");
+        PluginCode older = CompiledBundle.of(folder, "A", "public class A {}");
         deployed.replace(List.of(without, newer, older));
 
         assertThat(Class.forName("plug.A", true, classes.loader()).getClassLoader())
-                .isSameAs(newer.loadClass("plug.A").getClassLoader());
+                .isSameAs(newer.load("plug.A").getClassLoader());
     }
 
     @Test
     void findsAnotherClassByTheSameNameWhenABundleIsReplaced() throws Exception {
-        Bundle previous = CompiledBundle.of(folder, "A", "public class A {}");
+        PluginCode previous = CompiledBundle.of(folder, "A", "public class A {}");
         deployed.replace(List.of(previous));
         Class<?> first = Class.forName("plug.A", true, classes.loader());
-        Bundle next = CompiledBundle.of(folder, "A", "public class A {}");
+        PluginCode next = CompiledBundle.of(folder, "A", "public class A {}");
 
         deployed.replace(List.of(next, previous));
 

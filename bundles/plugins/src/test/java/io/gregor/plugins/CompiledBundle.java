@@ -1,5 +1,7 @@
 package io.gregor.plugins;
 
+import io.gregor.plugins.internal.code.BundleCode;
+import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.testing.Fake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +17,7 @@ final class CompiledBundle {
     private CompiledBundle() {}
 
     /** A bundle with the class {@code plug.<name>} of this source, without its package. */
-    static Bundle of(Path folder, String name, String source) {
+    static PluginCode of(Path folder, String name, String source) {
         try {
             Path made = Files.createTempDirectory(folder, "bundle");
             Path file = made.resolve(name + ".java");
@@ -32,18 +34,18 @@ final class CompiledBundle {
     }
 
     /** A bundle that is empty. */
-    static Bundle empty() {
+    static PluginCode empty() {
         return over(new URLClassLoader(new URL[0], CompiledBundle.class.getClassLoader()));
     }
 
-    private static Bundle over(ClassLoader loader) {
-        return Fake.of(Bundle.class, (bundle, method, arguments) -> switch (method.getName()) {
+    private static PluginCode over(ClassLoader loader) {
+        return new BundleCode(Fake.of(Bundle.class, (bundle, method, arguments) -> switch (method.getName()) {
             case "loadClass" -> loader.loadClass((String) arguments[0]);
             case "getResource" -> loader.getResource((String) arguments[0]);
             case "getResources" -> loader.getResources((String) arguments[0]);
             case "hashCode" -> System.identityHashCode(bundle);
             case "equals" -> bundle == arguments[0];
             default -> throw Fake.unexpected(method.getName());
-        });
+        }));
     }
 }

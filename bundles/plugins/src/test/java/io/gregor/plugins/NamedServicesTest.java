@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeFaults;
+import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 
@@ -82,7 +82,7 @@ public class NamedServicesTest {
 
     @Test
     void theInstanceOfANewerBundleComesBeforeThePreviousGoes() {
-        Bundle previous = authorizer("1");
+        PluginCode previous = authorizer("1");
         deployed.replace(List.of(previous));
         var unused = services(Map.of("metric.reporters", "", KEY, "plug.A"));
         EVENTS.clear();
@@ -93,18 +93,18 @@ public class NamedServicesTest {
 
     @Test
     void thePreviousStaysWhenTheNewerDoesNotTakeItsValues() {
-        Bundle previous = authorizer("1");
+        PluginCode previous = authorizer("1");
         deployed.replace(List.of(previous));
         var unused = services(Map.of("metric.reporters", "", KEY, "plug.A"));
         EVENTS.clear();
         deployed.replace(List.of(authorizer("bad"), previous));
 
-        assertThat(EVENTS).isEmpty();
+        assertThat(EVENTS).containsExactly("close bad");
     }
 
     @Test
     void nothingHappensWhileTheClassIsTheSame() {
-        Bundle previous = authorizer("1");
+        PluginCode previous = authorizer("1");
         deployed.replace(List.of(previous));
         var unused = services(Map.of("metric.reporters", "", KEY, "plug.A"));
         EVENTS.clear();
@@ -184,7 +184,7 @@ public class NamedServicesTest {
         return new NamedServices(context, config, faults, classes, deployed);
     }
 
-    private Bundle authorizer(String version) {
+    private PluginCode authorizer(String version) {
         return CompiledBundle.of(
                 folder,
                 "A",
@@ -209,7 +209,7 @@ public class NamedServicesTest {
                 """);
     }
 
-    private Bundle reporter(String name, String version) {
+    private PluginCode reporter(String name, String version) {
         return CompiledBundle.of(
                 folder,
                 name,

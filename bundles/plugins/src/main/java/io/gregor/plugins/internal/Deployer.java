@@ -1,7 +1,10 @@
 package io.gregor.plugins.internal;
 
+import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.plugins.internal.code.PluginCode;
+import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
@@ -15,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.osgi.framework.Bundle;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
@@ -41,6 +44,10 @@ public final class Deployer implements Plugins {
         /** Whether all roles are ready, so that the node registers no further services. */
         boolean isNodeReady();
 
+        /** The configuration in effect; null until it is read. Any thread. */
+        @Nullable
+        NodeConfig config();
+
         /** How long a replaced bundle may drain before its in-flight requests are completed early. */
         long swapTimeoutMs();
 
@@ -48,7 +55,7 @@ public final class Deployer implements Plugins {
         void started();
 
         /** Reports the installed bundles, in class lookup order. */
-        void installed(List<Bundle> bundles);
+        void installed(List<PluginCode> bundles);
     }
 
     /**
@@ -59,12 +66,12 @@ public final class Deployer implements Plugins {
      */
     public Deployer(BundleContext context, ServiceComponentRuntime runtime, Path directory, Path copies, Host host) {
         this.host = host;
-        parts = DeployerParts.of(context, runtime, copies, host::swapTimeoutMs);
+        parts = DeployerParts.of(context, runtime, copies, host::swapTimeoutMs, host::config);
         deployment = new Deployment(context, directory, parts, host::isNodeReady);
         trials = new Trials(deployment);
         thread = new DeployerThread(this::poll);
         rollouts = new PluginRollouts(deployment, trials, thread::submit, copies);
-        shown = new PluginListing(parts.servingStates());
+        shown = new PluginListing(parts.servingStates(), parts.classSwitch());
     }
 
     /** Starts the deployer thread. */
@@ -76,6 +83,7 @@ public final class Deployer implements Plugins {
     public void halt() {
         thread.halt();
         parts.calls().interrupt();
+        parts.classSwitch().interrupt();
     }
 
     /** Ends the thread. */
@@ -83,12 +91,12 @@ public final class Deployer implements Plugins {
         thread.stop();
     }
 
-    /** Handles a jar that was added or overwritten. */
+    /** Handles a jar or folder that was added or overwritten. */
     public void changed(Path file) {
         thread.submit(() -> deployment.changed(file));
     }
 
-    /** Handles a jar that was deleted. */
+    /** Handles a jar or folder that was deleted. */
     public void gone(Path file) {
         thread.submit(() -> deployment.gone(file));
     }
@@ -111,6 +119,11 @@ public final class Deployer implements Plugins {
     /** The serving states of the bundles, in all roles. */
     public RoleServingStates servingStates() {
         return parts.servingStates();
+    }
+
+    /** Replaces the instances of configured classes. */
+    public ClassSwitch classSwitch() {
+        return parts.classSwitch();
     }
 
     /** Writes plugin events to the log and the journal. */
@@ -143,12 +156,9 @@ public final class Deployer implements Plugins {
         return nextMs;
     }
 
-    private List<Bundle> installed() {
-        List<Bundle> all = new ArrayList<>(deployment.installed());
-        trials.shown().stream()
-                .map(PluginBundle::bundle)
-                .filter(Objects::nonNull)
-                .forEach(all::add);
+    private List<PluginCode> installed() {
+        List<PluginCode> all = new ArrayList<>(deployment.installed());
+        trials.shown().stream().map(PluginBundle::code).filter(Objects::nonNull).forEach(all::add);
         return all;
     }
 

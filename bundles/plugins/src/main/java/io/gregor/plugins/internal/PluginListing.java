@@ -2,6 +2,9 @@ package io.gregor.plugins.internal;
 
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.code.PlainCode;
+import io.gregor.plugins.internal.code.PluginCode;
+import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.deploy.RoleServingStates;
 import java.lang.reflect.Array;
@@ -22,12 +25,15 @@ import org.osgi.framework.ServiceReference;
  * thread writes.
  */
 final class PluginListing {
+    private static final String NOT_NAMED = "none: no setting names a class of this plugin (docs/kafka-plugins.md)";
     private static final String STOPPED = "its bundle was stopped by hand; start it, or deploy its jar again";
 
     private final RoleServingStates servingStates;
+    private final ClassSwitch classSwitch;
     private volatile List<Row> rows = List.of();
 
-    PluginListing(RoleServingStates servingStates) {
+    PluginListing(RoleServingStates servingStates, ClassSwitch classSwitch) {
+        this.classSwitch = classSwitch;
         this.servingStates = servingStates;
     }
 
@@ -54,9 +60,16 @@ final class PluginListing {
                 row.file(),
                 row.sinceMs(),
                 isStopped ? STOPPED : row.reason(),
-                bundle == null ? List.of() : services(bundle),
+                bundle == null ? List.of() : offered(bundle, row.code()),
                 row.trial(),
                 bundle == null ? List.of() : servingStates.accounts(bundle.getBundleId()));
+    }
+
+    /** The services that the plugin registers, then the classes that the configuration takes from it. */
+    private List<String> offered(Bundle bundle, @Nullable PluginCode code) {
+        List<String> lines = services(bundle);
+        classSwitch.classesOf(code).forEach(named -> lines.add(named.line()));
+        return lines.isEmpty() && code instanceof PlainCode ? List.of(NOT_NAMED) : lines;
     }
 
     private static List<String> services(Bundle bundle) {
@@ -118,7 +131,8 @@ final class PluginListing {
             long sinceMs,
             String reason,
             List<String> trial,
-            @Nullable Bundle bundle) {
+            @Nullable Bundle bundle,
+            @Nullable PluginCode code) {
         static Row of(PluginBundle plugin) {
             return new Row(
                     plugin.name(),
@@ -128,7 +142,8 @@ final class PluginListing {
                     plugin.sinceMs(),
                     plugin.reason(),
                     plugin.trial(),
-                    plugin.bundle());
+                    plugin.bundle(),
+                    plugin.code());
         }
     }
 }

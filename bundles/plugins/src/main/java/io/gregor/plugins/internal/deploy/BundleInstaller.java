@@ -1,10 +1,13 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.plugins.internal.code.BundleCode;
+import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.PlainManifest;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Objects;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -27,6 +30,7 @@ public final class BundleInstaller {
     private final BundleContext context;
     private final PluginCalls calls;
     private final ResolutionDiagnosis diagnosis;
+    private final PlainCopies plainCopies = new PlainCopies();
     private long count;
 
     BundleInstaller(BundleContext context, PluginCalls calls) {
@@ -35,19 +39,31 @@ public final class BundleInstaller {
         this.diagnosis = new ResolutionDiagnosis(context);
     }
 
-    /** Installs the jar as a new bundle, next to any other version, and deletes the copy. */
-    public void install(PluginBundle plugin, Path copy) throws RefusedJarException, IOException {
+    /** Installs the jar or folder as a new bundle, next to any other version, and takes over the copy. */
+    public void install(PluginBundle plugin, JarIntake.CheckedJar taken) throws RefusedJarException, IOException {
         registerIsolationHook();
-        String location = LOCATION + plugin.file().getFileName() + "#" + ++count;
-        try (InputStream content = Files.newInputStream(copy)) {
-            Bundle made = context.installBundle(location, content);
+        try {
+            if (taken.manifest().isPlain()) {
+                Bundle made = install(
+                        plugin, new ByteArrayInputStream(PlainManifest.bundle(plugin.name(), plugin.version())));
+                plugin.installed(made); // so that it is uninstalled if its jars fail
+                plugin.installed(made, plainCopies.load(plugin.toString(), taken, new BundleCode(made)));
+            } else {
+                plugin.installed(install(plugin, Files.newInputStream(taken.copy())));
+            }
+        } finally {
+            taken.delete();
+        }
+    }
+
+    private Bundle install(PluginBundle plugin, InputStream jar) throws RefusedJarException, IOException {
+        try (InputStream content = jar) {
+            Bundle made = context.installBundle(LOCATION + plugin.file().getFileName() + "#" + ++count, content);
             made.adapt(BundleStartLevel.class).setStartLevel(START_LEVEL);
-            plugin.installed(made);
+            return made;
         } catch (BundleException fault) {
             throw new RefusedJarException(
                     "it cannot be installed: " + RootCause.line(fault), "fix its manifest and rebuild it");
-        } finally {
-            Files.deleteIfExists(copy);
         }
     }
 

@@ -1,9 +1,12 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.internal.node.NodeConfig;
 import io.gregor.plugins.internal.jar.JarIntake;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Time;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
@@ -17,15 +20,21 @@ public record DeployerParts(
         HandlerOverrideCheck overrideCheck,
         RoleServingStates servingStates,
         ReplacedPluginDrainer drainer,
+        ClassSwitch classSwitch,
         DeployReport report) {
     /**
      * Creates the parts for a node.
      *
      * @param copies where jars are copied to
      * @param swapTimeoutMs how long a replaced bundle may drain before its in-flight requests are completed early
+     * @param config the configuration in effect; null until it is read
      */
     public static DeployerParts of(
-            BundleContext context, ServiceComponentRuntime runtime, Path copies, LongSupplier swapTimeoutMs) {
+            BundleContext context,
+            ServiceComponentRuntime runtime,
+            Path copies,
+            LongSupplier swapTimeoutMs,
+            Supplier<@Nullable NodeConfig> config) {
         Time time = Time.SYSTEM;
         PluginCalls calls = new PluginCalls(PluginCalls.LIMIT);
         ActivatedServices activated = new ActivatedServices(calls);
@@ -41,6 +50,7 @@ public record DeployerParts(
                 new HandlerOverrideCheck(context, readinessCheck),
                 servingStates,
                 new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs),
+                new ClassSwitch(config),
                 new DeployReport());
     }
 }

@@ -1,7 +1,9 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -24,12 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the jars in {@code deploy/}. It checks and installs each one, groups them by symbolic name, and has
+ * Tracks the jars and folders in {@code deploy/}. It checks and installs each one, groups them by symbolic name, and has
  * {@link PluginSwitcher} bring the right version into service. Owned by the deployer thread.
  */
 public final class Deployment {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Deployment");
     private static final long SOON_MS = 20;
+    private static final long SETTLING_MS = 250;
     private static final long LATER_MS = 1_000;
 
     private final Path directory;
@@ -40,6 +45,7 @@ public final class Deployment {
     private final RefusedJars refused;
     private final KeptJars kept;
     private final PendingRemovals removals = new PendingRemovals();
+    private final SettlingFolders settling = new SettlingFolders();
     private boolean isStarted;
     private long lastDrop;
 
@@ -49,14 +55,19 @@ public final class Deployment {
         this.parts = parts;
         this.refused = new RefusedJars(parts.intake());
         this.stock = new StockBundles(context);
-        this.switcher = new PluginSwitcher(parts, isNodeReady);
+        this.switcher = new PluginSwitcher(parts, isNodeReady, this::codeWith);
     }
 
-    /** Handles a jar that was added or overwritten. */
+    /** Handles a jar or folder that was added or overwritten. The start does not wait for a folder to settle. */
     public void changed(Path file) {
-        if (kept.has(file)) {
-            return;
+        if (isStarted && Files.isDirectory(file)) {
+            settling.add(file, parts.time().nanoseconds());
+        } else if (!kept.has(file)) {
+            check(file);
         }
+    }
+
+    private void check(Path file) {
         long beganNs = parts.time().nanoseconds();
         try {
             Optional<JarIntake.CheckedJar> taken = parts.intake().take(file);
@@ -85,7 +96,7 @@ public final class Deployment {
         try {
             all = versionsOf(name);
         } catch (RefusedJarException why) {
-            Files.delete(taken.copy());
+            taken.delete();
             throw why;
         }
         refused.remove(file);
@@ -99,9 +110,9 @@ public final class Deployment {
         }
         all.add(plugin);
         if (all.wanted().orElse(null) == plugin) {
-            install(all, plugin, taken.copy());
+            install(all, plugin, taken);
         } else {
-            Files.delete(taken.copy());
+            taken.delete();
         }
         switcher.reconcile(all);
         removeOtherNames(file, name);
@@ -120,9 +131,9 @@ public final class Deployment {
         }
     }
 
-    private void install(PluginVersions all, PluginBundle plugin, Path copy) throws IOException {
+    private void install(PluginVersions all, PluginBundle plugin, JarIntake.CheckedJar taken) throws IOException {
         try {
-            parts.installer().install(plugin, copy);
+            parts.installer().install(plugin, taken);
             plugin.times().done("install", parts.time().nanoseconds());
         } catch (RefusedJarException why) {
             switcher.broken(all, plugin, why);
@@ -175,7 +186,14 @@ public final class Deployment {
     public void keep(PluginBundle onTrial, Path content) throws RefusedJarException, IOException {
         Path file = placeOf(onTrial.name(), onTrial.file());
         PluginVersions all = versionsOf(onTrial.name());
-        kept.put(content, file);
+        PreparedChange classes = switcher.prepareClasses(all, onTrial);
+        try {
+            kept.put(content, file);
+        } catch (IOException fault) {
+            classes.undo();
+            throw fault;
+        }
+        var unused = classes.commit();
         lastDrop = Math.max(
                 lastDrop + 1, TimeUnit.MILLISECONDS.toNanos(parts.time().milliseconds()));
         refused.remove(file);
@@ -210,6 +228,7 @@ public final class Deployment {
 
     /** Handles a jar that was deleted. The previous version, if any, serves again. */
     public void gone(Path file) {
+        settling.remove(file);
         refused.remove(file);
         removeOtherNames(file, "");
     }
@@ -244,6 +263,7 @@ public final class Deployment {
         boolean isSoon = false;
         boolean isLater = !refused.isEmpty();
         recheckRefusedJars();
+        settling.settled(parts.time().nanoseconds()).forEach(this::check);
         for (PluginVersions all : List.copyOf(byName.values())) {
             isSoon |= switcher.poll(all);
             PluginBundle serving = all.serving();
@@ -252,7 +272,8 @@ public final class Deployment {
         long drainMs = parts.drainer().poll();
         byName.values().removeIf(PluginVersions::isEmpty);
         removals.poll();
-        return Math.min(drainMs, isSoon ? SOON_MS : isLater ? LATER_MS : ReplacedPluginDrainer.NEVER);
+        long nextMs = isSoon ? SOON_MS : isLater ? LATER_MS : ReplacedPluginDrainer.NEVER;
+        return Math.min(Math.min(drainMs, nextMs), settling.isEmpty() ? nextMs : SETTLING_MS);
     }
 
     private void recheckRefusedJars() {
@@ -272,7 +293,9 @@ public final class Deployment {
         }
         Path file = plugin.file();
         try {
-            Files.move(file, file.resolveSibling(file.getFileName() + ".removed"), StandardCopyOption.REPLACE_EXISTING);
+            Path removed = file.resolveSibling(file.getFileName() + ".removed");
+            Utils.delete(removed.toFile());
+            Files.move(file, removed, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException fault) {
             outcome.complete(
                     new Outcome(false, "jar cannot be renamed: " + fault + "; check the permissions of its directory"));
@@ -304,8 +327,15 @@ public final class Deployment {
     }
 
     /** The installed bundles. For each name the serving version comes first, then the newest. */
-    public List<Bundle> installed() {
+    public List<PluginCode> installed() {
         return byName.values().stream().flatMap(all -> all.installed().stream()).toList();
+    }
+
+    private List<PluginCode> codeWith(PluginBundle next) {
+        return byName.values().stream()
+                .flatMap(all ->
+                        all.name().equals(next.name()) ? Stream.ofNullable(next.code()) : all.installed().stream())
+                .toList();
     }
 
     /** The parts, for trials. */

@@ -37,7 +37,8 @@ final class MissingImport {
         if (here.isEmpty()) {
             return new RefusedJarException(
                     "package missing: it needs " + name + ", which no bundle here exports",
-                    "put its classes into the jar (bnd: -includepackage or -includeresource), or deploy the bundle that exports it",
+                    "put its classes into the jar (bnd: -includepackage or -includeresource), or deploy the bundle that exports it;"
+                            + " a plugin for Kafka goes into a folder in deploy/, with its libraries",
                     name);
         }
         List<String> ascending = here.stream()

@@ -1,6 +1,8 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.code.BundleCode;
+import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ public final class PluginBundle {
     private String reason = "";
     private long sinceMs;
     private @Nullable Bundle bundle;
+    private @Nullable PluginCode code;
     private boolean isFileGone;
     private boolean isOverwritten;
     private List<String> trial = List.of();
@@ -73,6 +76,7 @@ public final class PluginBundle {
         PluginBundle made = new PluginBundle(name, version, place, false, order, state);
         made.sinceMs = sinceMs;
         made.requestedBy = requestedBy;
+        made.code = code;
         made.bundle = bundle;
         return made;
     }
@@ -148,7 +152,17 @@ public final class PluginBundle {
     }
 
     void installed(@Nullable Bundle made) {
+        installed(made, made == null ? null : new BundleCode(made));
+    }
+
+    void installed(@Nullable Bundle made, @Nullable PluginCode classes) {
         bundle = made;
+        code = classes;
+    }
+
+    /** Its classes while it is installed; null for a bundle of the distribution. */
+    public @Nullable PluginCode code() {
+        return code;
     }
 
     /** Whether its jar was deleted, so that it cannot serve again. */

@@ -1,14 +1,18 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -30,14 +34,18 @@ public final class PluginSwitcher {
     private final DeployerParts parts;
     private final Time time;
     private final BooleanSupplier isNodeReady;
+    private final Function<PluginBundle, List<PluginCode>> codeWith;
     private boolean isStarted;
 
     /**
      * Starts no bundle until {@link #start} is called.
      *
      * @param isNodeReady whether all roles are ready, and have therefore registered their services
+     * @param codeWith the code of all plugins, with the given version as the only one of its name
      */
-    PluginSwitcher(DeployerParts parts, BooleanSupplier isNodeReady) {
+    PluginSwitcher(
+            DeployerParts parts, BooleanSupplier isNodeReady, Function<PluginBundle, List<PluginCode>> codeWith) {
+        this.codeWith = codeWith;
         this.parts = parts;
         this.time = parts.time();
         this.isNodeReady = isNodeReady;
@@ -95,7 +103,7 @@ public final class PluginSwitcher {
             JarIntake.CheckedJar taken = parts.intake()
                     .take(plugin.file())
                     .orElseThrow(() -> new RefusedJarException("it has become incomplete", "copy it there again"));
-            parts.installer().install(plugin, taken.copy());
+            parts.installer().install(plugin, taken);
             return true;
         } catch (RefusedJarException why) {
             broken(all, plugin, why);
@@ -175,6 +183,13 @@ public final class PluginSwitcher {
 
     private void switchTo(PluginVersions all, PluginBundle next, State state, String reason) {
         PluginBundle previous = all.serving();
+        try {
+            var unused = prepareClasses(all, next).commit();
+        } catch (RefusedJarException why) {
+            broken(all, next, why);
+            reconcile(all);
+            return;
+        }
         next.times().done("ready", time.nanoseconds());
         if (previous == null) {
             parts.servingStates().update(Map.of(next.bundleId(), ServingState.LIVE));
@@ -190,6 +205,11 @@ public final class PluginSwitcher {
         drain(previous);
         parts.report().serves(next, previous, next.sinceDropMs(time.milliseconds()));
         next.served();
+    }
+
+    /** Instantiates the classes that the configuration takes from a version that is about to serve. */
+    PreparedChange prepareClasses(PluginVersions all, PluginBundle next) throws RefusedJarException {
+        return parts.classSwitch().prepare(next, all.serving(), codeWith.apply(next));
     }
 
     private void drain(@Nullable PluginBundle previous) {

@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.code.PluginCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.Bundle;
 
 /**
  * All versions of one symbolic name, in order of precedence: the most recently deployed jar first, the bundle of the
@@ -78,12 +78,12 @@ final class PluginVersions {
         return List.copyOf(inOrder);
     }
 
-    /** The installed plugin bundles, the serving one first. */
-    List<Bundle> installed() {
+    /** The code of the installed versions, the serving one first. */
+    List<PluginCode> installed() {
         return inOrder.stream()
                 .sorted(Comparator.comparing(one -> one != serving))
                 .filter(one -> !one.isStock())
-                .map(PluginBundle::bundle)
+                .map(PluginBundle::code)
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -16,8 +16,9 @@ import org.osgi.framework.Version;
  *
  * @param symbolicName identifies the plugin across versions
  * @param exports the names of the exported packages
+ * @param isPlain whether {@link PlainManifest} has made it up, for a folder or for a jar that is not a bundle
  */
-public record BundleManifest(String symbolicName, Version version, Set<String> exports) {
+public record BundleManifest(String symbolicName, Version version, Set<String> exports, boolean isPlain) {
     private static final String HOW_TO_MAKE_ONE =
             "build it with bnd-maven-plugin, as the archetype io.gregor:plugin-archetype does (docs/write-a-plugin.md)";
 
@@ -27,9 +28,21 @@ public record BundleManifest(String symbolicName, Version version, Set<String> e
      * @throws RefusedJarException if the jar is not a bundle, is a fragment or has an invalid version
      */
     public static BundleManifest read(Path jar) throws RefusedJarException, IOException {
+        return of(headers(jar));
+    }
+
+    /** Whether the jar claims to be an OSGi bundle. */
+    static boolean isBundle(Path jar) throws IOException {
+        Attributes headers = headers(jar);
+        return headers.getValue(Constants.BUNDLE_SYMBOLICNAME) != null
+                && headers.getValue(Constants.BUNDLE_MANIFESTVERSION) != null;
+    }
+
+    /** The main section of the jar's manifest; empty if it has none. */
+    static Attributes headers(Path jar) throws IOException {
         try (JarFile file = new JarFile(jar.toFile(), false)) {
             Manifest manifest = file.getManifest();
-            return of(manifest == null ? new Attributes() : manifest.getMainAttributes());
+            return manifest == null ? new Attributes() : manifest.getMainAttributes();
         }
     }
 
@@ -49,7 +62,8 @@ public record BundleManifest(String symbolicName, Version version, Set<String> e
         return new BundleManifest(
                 withoutDirectives(name),
                 version(attributes.getValue(Constants.BUNDLE_VERSION)),
-                names(attributes.getValue(Constants.EXPORT_PACKAGE)));
+                names(attributes.getValue(Constants.EXPORT_PACKAGE)),
+                false);
     }
 
     private static Version version(@Nullable String text) throws RefusedJarException {

@@ -86,7 +86,12 @@ final class FileOwnership {
 
     /** Other programs may rely on the owner and mode of any other directory, such as {@code /tmp}. */
     private static boolean isOwnToChange(Path file) throws IOException {
-        return attributes(file).isRegularFile() || isDeployDirectory(file);
+        return attributes(file).isRegularFile() || isDeployDirectory(file) || isPluginFolder(file);
+    }
+
+    private static boolean isPluginFolder(Path file) throws IOException {
+        Path above = file.getParent();
+        return above != null && (isDeployDirectory(above) || isPluginFolder(above));
     }
 
     private static boolean isDeployDirectory(Path file) throws IOException {

@@ -3,16 +3,18 @@ package io.gregor.plugins.internal.jar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies a jar to a private directory and checks the copy. The checked bytes are therefore the installed ones, even if
+ * Copies a jar or a folder of jars to a private directory and checks the copy. The checked bytes are therefore the installed ones, even if
  * the file is overwritten meanwhile. Owned by the deployer thread.
  */
 public final class JarIntake {
@@ -30,46 +32,92 @@ public final class JarIntake {
         this.copies = copies;
     }
 
-    /** Adds a check that runs once a jar is known to be a complete bundle. Any thread. */
+    /** Adds a check that runs for each complete jar. Any thread. */
     public void add(JarCheck check) {
         checks.add(check);
     }
 
     /**
-     * A jar that has passed all checks. Immutable.
+     * A jar or folder that has passed all checks. Immutable.
      *
      * @param copy the private copy; the receiver deletes it
-     * @param changedNs when the file was last created, changed or renamed
+     * @param changedNs when the file, or any jar of the folder, was last created, changed or renamed
      */
-    public record CheckedJar(Path copy, BundleManifest manifest, long changedNs) {}
+    public record CheckedJar(Path copy, BundleManifest manifest, long changedNs) {
+        /** Deletes the copy, if it is still there. */
+        public void delete() throws IOException {
+            Utils.delete(copy.toFile());
+        }
+    }
 
     /**
-     * Copies and checks a jar.
+     * Copies and checks a jar or a folder.
      *
-     * @return empty if the jar is incomplete, usually because it is still being written
+     * @return empty if it is incomplete, usually because it is still being written
      * @throws RefusedJarException if it must not be used
      * @throws IOException if it cannot be read, for example because it was deleted
      */
     public Optional<CheckedJar> take(Path file) throws RefusedJarException, IOException {
         checkOwner(file);
-        long changedNs = changedNs(file);
-        Path copy = copies.resolve(++count + ".jar");
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-        boolean isTaken = false;
+        boolean isFolder = Files.isDirectory(file);
+        Path copy = copies.resolve(++count + (isFolder ? "" : ".jar"));
+        Optional<CheckedJar> taken = Optional.empty();
         try {
-            if (!JarCompleteness.isComplete(copy)) {
-                return Optional.empty();
-            }
-            BundleManifest manifest = BundleManifest.read(copy);
-            for (JarCheck check : checks) {
-                check.check(copy);
-            }
-            isTaken = true;
-            return Optional.of(new CheckedJar(copy, manifest, changedNs));
+            Utils.delete(copy.toFile());
+            taken = isFolder ? takeFolder(file, copy) : takeJar(file, copy);
+            return taken;
         } finally {
-            if (!isTaken) {
-                Files.deleteIfExists(copy);
+            if (taken.isEmpty()) {
+                Utils.delete(copy.toFile());
             }
+        }
+    }
+
+    private Optional<CheckedJar> takeJar(Path file, Path copy) throws RefusedJarException, IOException {
+        long changedNs = changedNs(file);
+        Files.copy(file, copy);
+        if (!JarCompleteness.isComplete(copy)) {
+            return Optional.empty();
+        }
+        BundleManifest manifest =
+                BundleManifest.isBundle(copy) ? BundleManifest.read(copy) : PlainManifest.of(file, List.of(copy));
+        check(copy);
+        return Optional.of(new CheckedJar(copy, manifest, changedNs));
+    }
+
+    /** The jars of a folder are a class path, whatever their manifests say. */
+    private Optional<CheckedJar> takeFolder(Path folder, Path copy) throws RefusedJarException, IOException {
+        String before = PluginFolder.stamp(folder);
+        long changedNs = changedNs(folder);
+        List<Path> jars = new ArrayList<>();
+        for (Path jar : PluginFolder.jars(folder)) {
+            for (Path at = jar; at != null && !at.equals(folder); at = at.getParent()) {
+                ownership().check(at);
+            }
+            changedNs = Math.max(changedNs, changedNs(jar));
+            Path one = copy.resolve(folder.relativize(jar));
+            Files.createDirectories(Objects.requireNonNull(one.getParent()));
+            jars.add(Files.copy(jar, one));
+        }
+        if (!before.equals(PluginFolder.stamp(folder)) || !jars.stream().allMatch(JarCompleteness::isComplete)) {
+            return Optional.empty();
+        }
+        if (jars.isEmpty()) {
+            throw new RefusedJarException("the folder has no jar", "put the plugin's jars into it, or delete it");
+        }
+        for (Path jar : jars) {
+            try {
+                check(jar);
+            } catch (RefusedJarException why) {
+                throw new RefusedJarException("jar=" + copy.relativize(jar) + ": " + why.reason(), why.advice());
+            }
+        }
+        return Optional.of(new CheckedJar(copy, PlainManifest.of(folder, jars), changedNs));
+    }
+
+    private void check(Path jar) throws RefusedJarException, IOException {
+        for (JarCheck check : checks) {
+            check.check(jar);
         }
     }
 
@@ -82,10 +130,17 @@ public final class JarIntake {
         ownership().check(file);
     }
 
-    /** The owner and mode of a jar and its directory, as a string for detecting changes. */
+    /** The owner and mode of a jar or of all in a folder, and of its directory, as a string for detecting changes. */
     public String permissions(Path file) {
-        return FileOwnership.permissions(file) + " "
-                + FileOwnership.permissions(file.toAbsolutePath().getParent());
+        String around = FileOwnership.permissions(file.toAbsolutePath().getParent());
+        try {
+            return PluginFolder.content(file).stream()
+                            .map(FileOwnership::permissions)
+                            .toList()
+                    + around;
+        } catch (IOException unreadable) {
+            return FileOwnership.permissions(file) + around;
+        }
     }
 
     /** Checks that no other user can put jars into the directory. */

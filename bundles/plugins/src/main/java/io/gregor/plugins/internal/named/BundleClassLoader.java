@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.named;
 
+import io.gregor.plugins.internal.code.PluginCode;
 import java.io.IOException;
 import java.net.URL;
 import java.util.ArrayList;
@@ -9,27 +10,26 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.Bundle;
 
 /**
- * Finds classes and resources in Kafka's libraries first, and then in the given bundles in order. It fetches the
- * current list of bundles for each lookup. Shared: any thread.
+ * Finds classes and resources in Kafka's libraries first, and then in the given plugins in order. It fetches the
+ * current list of plugins for each lookup. Shared: any thread.
  */
 public final class BundleClassLoader extends ClassLoader {
-    private final Supplier<List<Bundle>> bundles;
+    private final Supplier<List<PluginCode>> plugins;
 
-    public BundleClassLoader(Supplier<List<Bundle>> bundles) {
+    public BundleClassLoader(Supplier<List<PluginCode>> plugins) {
         super(Utils.class.getClassLoader());
-        this.bundles = bundles;
+        this.plugins = plugins;
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        for (Bundle bundle : bundles.get()) {
+        for (PluginCode plugin : plugins.get()) {
             try {
-                return bundle.loadClass(name);
-            } catch (ClassNotFoundException | IllegalStateException notThere) {
-                // Try the next bundle. A bundle can be uninstalled at any time.
+                return plugin.load(name);
+            } catch (ClassNotFoundException notThere) {
+                // Try the next plugin.
             }
         }
         throw new ClassNotFoundException(name);
@@ -37,31 +37,19 @@ public final class BundleClassLoader extends ClassLoader {
 
     @Override
     protected @Nullable URL findResource(String name) {
-        for (Bundle bundle : bundles.get()) {
-            try {
-                URL found = bundle.getResource(name);
-                if (found != null) {
-                    return found;
-                }
-            } catch (IllegalStateException gone) {
-                // The bundle was uninstalled. Try the next one.
-            }
+        try {
+            Enumeration<URL> found = findResources(name);
+            return found.hasMoreElements() ? found.nextElement() : null;
+        } catch (IOException unreadable) {
+            return null;
         }
-        return null;
     }
 
     @Override
     protected Enumeration<URL> findResources(String name) throws IOException {
         List<URL> found = new ArrayList<>();
-        for (Bundle bundle : bundles.get()) {
-            try {
-                Enumeration<URL> there = bundle.getResources(name);
-                if (there != null) {
-                    found.addAll(Collections.list(there));
-                }
-            } catch (IllegalStateException gone) {
-                // The bundle was uninstalled. Try the next one.
-            }
+        for (PluginCode plugin : plugins.get()) {
+            found.addAll(plugin.urls(name));
         }
         return Collections.enumeration(found);
     }

@@ -1,7 +1,11 @@
 package io.gregor.plugins.internal.named;
 
+import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.NamedService;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -18,23 +22,36 @@ import org.slf4j.LoggerFactory;
 public final class NamedClass<T extends Configurable> {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.NamedKey");
 
+    private final BundleContext context;
     private final NamedService named;
     private final Class<T> type;
-    private final Map<String, ?> values;
-    private final boolean isClosedByItsUser;
+    private final boolean isReporter;
     private @Nullable NamedInstance<T> current;
+    private boolean isClosed;
 
     /**
      * Does not instantiate the class yet.
      *
-     * @param values the configuration for each instance
-     * @param isClosedByItsUser whether the service's user closes it on unregistration, as Kafka's {@code Metrics} does
+     * @param isReporter a reporter is closed by Kafka's {@code Metrics} when it is unregistered. That happens before
+     *     its successor is configured, which may need the same port.
      */
-    public NamedClass(NamedService named, Class<T> type, Map<String, ?> values, boolean isClosedByItsUser) {
+    public NamedClass(BundleContext context, NamedService named, Class<T> type, boolean isReporter) {
+        this.context = context;
         this.named = named;
         this.type = type;
-        this.values = values;
-        this.isClosedByItsUser = isClosedByItsUser;
+        this.isReporter = isReporter;
+    }
+
+    /** Whether the loader has no class of this name, as opposed to one that it cannot link. */
+    public static boolean isMissing(String className, ClassLoader loader) {
+        try {
+            Class.forName(className, false, loader);
+            return false;
+        } catch (ClassNotFoundException nowhere) {
+            return true;
+        } catch (LinkageError unusable) {
+            return false;
+        }
     }
 
     /**
@@ -42,52 +59,104 @@ public final class NamedClass<T extends Configurable> {
      *
      * @throws ConfigException if it cannot be made, with key, value, and reason
      */
-    public void make(ClassLoader loader) {
-        current = NamedInstance.make(named, type, values, loader);
+    public void make(ClassLoader loader, NodeConfig config) {
+        current = instantiate(NamedInstance.load(named, type, loader), loader, config);
+    }
+
+    private NamedInstance<T> instantiate(Class<? extends T> found, ClassLoader loader, NodeConfig config) {
+        Map<String, Object> values = new HashMap<>(config.values().originals());
+        if (isReporter) {
+            values.put("broker.id", Integer.toString(config.nodeId()));
+            values.put("node.id", Integer.toString(config.nodeId()));
+        }
+        return NamedInstance.make(named, type, found, values, loader);
     }
 
     /** Registers the instance as a service. */
-    public void register(BundleContext context) {
+    public void register() {
         if (current != null) {
             current.register(context);
         }
     }
 
-    /** Replaces the instance if another bundle now provides the class. Registers the new instance first. */
-    public void refresh(BundleContext context, ClassLoader loader) {
-        NamedInstance<T> previous = current;
-        Class<?> found = NamedInstance.find(named, loader);
-        if (previous != null && previous.isOf(found)) {
-            return;
+    /**
+     * Creates an instance if the loader finds the class in another plugin than before. The commit registers it, and
+     * then ends the previous one.
+     *
+     * @throws ConfigException if it cannot be made; the previous class is in use then
+     */
+    public PreparedChange prepare(ClassLoader loader, NodeConfig config) {
+        Class<? extends T> before = current == null ? null : current.type();
+        Class<? extends T> found =
+                isMissing(named.className(), loader) ? null : NamedInstance.load(named, type, loader);
+        if (found == null || found == before) {
+            return PreparedChange.of(() -> {});
         }
-        if (found == null) {
-            if (previous != null) {
-                LOGGER.warn("the bundle of a configured class was removed: {}; put its jar back into deploy/", named);
-                close();
-            }
-            return;
+        if (isReporter) {
+            end();
         }
+        NamedInstance<T> next;
         try {
-            NamedInstance<T> next = NamedInstance.make(named, type, values, loader);
-            next.register(context);
-            current = next;
-            LOGGER.info("a configured class now comes from another bundle: {}", named);
+            next = instantiate(found, loader, config);
         } catch (ConfigException refused) {
-            LOGGER.error("the previous instance stays in use: {}", refused.getMessage());
-            return;
+            restore(before, loader, config);
+            throw refused;
         }
-        if (previous != null) {
-            end(previous);
+        return new PreparedChange() {
+            @Override
+            public CompletableFuture<String> commit() {
+                use(next);
+                LOGGER.info("a configured class now comes from another bundle: {}", named);
+                return CompletableFuture.completedFuture("");
+            }
+
+            @Override
+            public void undo() {
+                next.close();
+                restore(before, loader, config);
+            }
+        };
+    }
+
+    /** Instantiates the previous class anew, if its instance has made room for a successor. */
+    private void restore(@Nullable Class<? extends T> before, ClassLoader loader, NodeConfig config) {
+        if (before != null && current == null) {
+            try {
+                use(instantiate(before, loader, config));
+            } catch (ConfigException refused) {
+                LOGGER.error("the previous version does not start again: {}", refused.getMessage());
+            }
         }
     }
 
-    /** Unregisters and closes the instance. */
-    public void close() {
-        NamedInstance<T> ending = current;
-        current = null;
-        if (ending != null) {
-            end(ending);
+    private void use(NamedInstance<T> next) {
+        if (isClosed) {
+            next.close();
+            return;
         }
+        next.register(context);
+        end();
+        current = next;
+    }
+
+    /** Follows a change of the plugins that cannot be refused, such as a removal. */
+    public void refresh(ClassLoader loader, NodeConfig config) {
+        if (current != null && isMissing(named.className(), loader)) {
+            LOGGER.warn("the bundle of a configured class was removed: {}; put its jar back into deploy/", named);
+            end();
+            return;
+        }
+        try {
+            var unused = prepare(loader, config).commit();
+        } catch (ConfigException refused) {
+            LOGGER.error("the previous instance stays in use: {}", refused.getMessage());
+        }
+    }
+
+    /** Unregisters and closes the instance, for good. */
+    public void close() {
+        isClosed = true;
+        end();
     }
 
     /** Closes an instance that never became a service. */
@@ -99,10 +168,14 @@ public final class NamedClass<T extends Configurable> {
         }
     }
 
-    private void end(NamedInstance<T> ending) {
-        ending.unregister();
-        if (!isClosedByItsUser) {
-            ending.close();
+    private void end() {
+        NamedInstance<T> ending = current;
+        current = null;
+        if (ending != null) {
+            ending.unregister();
+            if (!isReporter) {
+                ending.close();
+            }
         }
     }
 }

@@ -2,7 +2,10 @@ package io.gregor.plugins.internal.named;
 
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.plugin.NamedService;
+import io.gregor.internal.plugin.PluginClasses;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
@@ -30,52 +33,64 @@ final class NamedInstance<T extends Configurable> {
     }
 
     /**
-     * Loads, instantiates and configures the class, with {@code loader} as the context class loader.
+     * Loads the named class without initializing it.
+     *
+     * @throws ConfigException with key, value, and the reason
+     */
+    static <T> Class<? extends T> load(NamedService named, Class<T> type, ClassLoader loader) {
+        try {
+            Class<?> found = Class.forName(named.className(), false, loader);
+            if (!type.isAssignableFrom(found)) {
+                throw new ConfigException(named + " must implement " + type.getName());
+            }
+            return found.asSubclass(type);
+        } catch (ClassNotFoundException nowhere) {
+            throw new ConfigException(named + " is neither a class of Kafka's libraries nor of a plugin in deploy/");
+        } catch (LinkageError fault) {
+            throw unusable(named, fault);
+        }
+    }
+
+    /**
+     * Instantiates and configures the class.
      *
      * @throws ConfigException with key, value, and the reason
      */
     static <T extends Configurable> NamedInstance<T> make(
-            NamedService named, Class<T> type, Map<String, ?> values, ClassLoader loader) {
-        Class<?> found = find(named, loader);
-        if (found == null) {
-            throw new ConfigException(named + " is neither a class of Kafka's libraries nor of a bundle in deploy/");
-        }
-        if (!type.isAssignableFrom(found)) {
-            throw new ConfigException(named + " must implement " + type.getName());
-        }
+            NamedService named, Class<T> type, Class<? extends T> found, Map<String, ?> values, ClassLoader loader) {
+        return call(named, found, loader, () -> {
+            NamedInstance<T> made = new NamedInstance<>(named, type, Utils.newInstance(found));
+            try {
+                made.instance.configure(values);
+            } catch (RuntimeException | LinkageError fault) {
+                made.close();
+                throw fault;
+            }
+            return made;
+        });
+    }
+
+    /**
+     * Runs code of a named class, with the context class loader that it expects.
+     *
+     * @throws ConfigException with key, value, and the reason
+     */
+    static <R> R call(NamedService named, Class<?> found, ClassLoader loader, Supplier<R> code) {
         try {
-            T made = EngineThread.call(loader, () -> {
-                T instance = type.cast(Utils.newInstance(found));
-                instance.configure(values);
-                return instance;
-            });
-            return new NamedInstance<>(named, type, made);
-        } catch (RuntimeException | LinkageError fault) {
-            ConfigException refused = new ConfigException(named + " cannot be used: " + reason(fault));
-            refused.initCause(fault);
-            throw refused;
+            return EngineThread.call(PluginClasses.contextFor(found, loader), code);
+        } catch (RuntimeException | LinkageError | ServiceConfigurationError fault) {
+            throw unusable(named, fault);
         }
     }
 
-    /** Loads the named class; null if it cannot be loaded. */
-    static @Nullable Class<?> find(NamedService named, ClassLoader loader) {
-        try {
-            return Class.forName(named.className(), false, loader);
-        } catch (ClassNotFoundException | LinkageError nowhere) {
-            return null;
-        }
+    private static ConfigException unusable(NamedService named, Throwable fault) {
+        ConfigException refused = new ConfigException(named + " cannot be used: " + LoadFailure.reason(fault));
+        refused.initCause(fault);
+        return refused;
     }
 
-    private static String reason(Throwable fault) {
-        Throwable root = fault;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root.getMessage() == null ? root.toString() : root.getMessage();
-    }
-
-    boolean isOf(@Nullable Class<?> other) {
-        return instance.getClass() == other;
+    Class<? extends T> type() {
+        return instance.getClass().asSubclass(type);
     }
 
     void register(BundleContext context) {

@@ -4,7 +4,7 @@ import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.NamedService;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +28,12 @@ public final class NamedReporters {
      * @throws org.apache.kafka.common.config.ConfigException if one cannot be made
      */
     public PreparedChange prepare(NodeConfig config, ClassLoader loader) {
-        Map<String, Object> values = new HashMap<>(config.values().originals());
-        values.put("broker.id", Integer.toString(config.nodeId()));
-        values.put("node.id", Integer.toString(config.nodeId()));
         Map<String, NamedClass<MetricsReporter>> next = new LinkedHashMap<>();
         List<NamedClass<MetricsReporter>> made = new ArrayList<>();
         try {
             for (String className : config.values().getList(MetricConfigs.METRIC_REPORTER_CLASSES_CONFIG)) {
                 NamedClass<MetricsReporter> known = current.get(className);
-                next.put(className, known == null ? make(className, values, loader, made) : known);
+                next.put(className, known == null ? make(className, config, loader, made) : known);
             }
         } catch (RuntimeException refused) {
             made.forEach(NamedClass::discard);
@@ -45,21 +42,21 @@ public final class NamedReporters {
         return new Prepared(next, made);
     }
 
-    private static NamedClass<MetricsReporter> make(
-            String className, Map<String, ?> values, ClassLoader loader, List<NamedClass<MetricsReporter>> made) {
+    private NamedClass<MetricsReporter> make(
+            String className, NodeConfig config, ClassLoader loader, List<NamedClass<MetricsReporter>> made) {
         NamedClass<MetricsReporter> reporter = new NamedClass<>(
+                context,
                 new NamedService(MetricConfigs.METRIC_REPORTER_CLASSES_CONFIG, className),
                 MetricsReporter.class,
-                values,
                 true);
-        reporter.make(loader);
+        reporter.make(loader, config);
         made.add(reporter);
         return reporter;
     }
 
-    /** Replaces the reporters whose classes now come from another bundle. */
-    public void refresh(ClassLoader loader) {
-        current.values().forEach(reporter -> reporter.refresh(context, loader));
+    /** The reporters in use. */
+    public Collection<NamedClass<MetricsReporter>> all() {
+        return current.values();
     }
 
     /** Unregisters all reporters. */
@@ -80,7 +77,7 @@ public final class NamedReporters {
 
         @Override
         public CompletableFuture<String> commit() {
-            made.forEach(reporter -> reporter.register(context));
+            made.forEach(NamedClass::register);
             current.forEach((className, reporter) -> {
                 if (!next.containsKey(className)) {
                     reporter.close();

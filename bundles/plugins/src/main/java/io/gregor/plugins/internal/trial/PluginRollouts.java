@@ -85,6 +85,10 @@ public final class PluginRollouts implements RolloutKind {
     }
 
     private Change readJar(Path jar) throws RefusedJarException, IOException {
+        if (Files.isDirectory(jar)) {
+            throw new RefusedJarException(
+                    "a folder cannot be rolled out: file=" + jar, "copy it into deploy/ of each node");
+        }
         if (!Files.isRegularFile(jar)) {
             throw new RefusedJarException("no jar: file=" + jar, "give its path on the machine of this node");
         }
@@ -182,6 +186,7 @@ public final class PluginRollouts implements RolloutKind {
             isNeeded = serving == null
                     || serving.isStock()
                     || !serving.version().equals(version)
+                    || Files.isDirectory(serving.file())
                     || Files.mismatch(serving.file(), jar) >= 0;
             effect = isNeeded
                     ? (serving == null ? "(none)" : serving.version()) + " -> " + version

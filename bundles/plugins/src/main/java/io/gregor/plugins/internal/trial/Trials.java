@@ -60,6 +60,10 @@ public final class Trials {
     /** Puts a jar on trial. {@link #poll} continues from there. */
     public void begin(Path jar, Terms terms, String who, CompletableFuture<Outcome> outcome) {
         try {
+            if (Files.isDirectory(jar)) {
+                throw new RefusedJarException(
+                        "a folder has neither a handler nor a filter that could be tried", "copy it into deploy/");
+            }
             JarIntake.CheckedJar taken = parts.intake()
                     .take(jar)
                     .orElseThrow(() -> new RefusedJarException("it is not a complete jar", "copy it again"));
@@ -100,7 +104,7 @@ public final class Trials {
             PluginBundle plugin = PluginBundle.ofJar(taken.manifest(), jar, 0, time.milliseconds());
             plugin.requestedBy(who);
             Files.copy(taken.copy(), copy, StandardCopyOption.REPLACE_EXISTING);
-            parts.installer().install(plugin, taken.copy());
+            parts.installer().install(plugin, taken);
             isDone = true;
             return new Trial(plugin, copy, terms, who, outcome);
         } finally {

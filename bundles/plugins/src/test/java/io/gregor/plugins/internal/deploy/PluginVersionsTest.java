@@ -110,7 +110,7 @@ class PluginVersionsTest {
     }
 
     private PluginBundle add(String file, String version, long dropOrder) {
-        BundleManifest manifest = new BundleManifest("x", Version.parseVersion(version), Set.of());
+        BundleManifest manifest = new BundleManifest("x", Version.parseVersion(version), Set.of(), false);
         PluginBundle added = PluginBundle.ofJar(manifest, Path.of(file), dropOrder, 0);
         versions.add(added);
         return added;

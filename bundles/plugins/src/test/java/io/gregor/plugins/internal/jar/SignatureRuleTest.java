@@ -96,6 +96,17 @@ class SignatureRuleTest {
     }
 
     @Test
+    void everyJarOfAFolderMustBeSigned() throws Exception {
+        Path plugin = Files.createDirectories(folder.resolve("deploy/plugin"));
+        Files.move(signed(jar(), "own.p12"), plugin.resolve("a.jar"));
+        Files.move(jar(), Files.createDirectory(plugin.resolve("libs")).resolve("b.jar"));
+        JarIntake intake = new JarIntake(folder.resolve("copies"));
+        intake.add(trusting().check());
+
+        assertThatThrownBy(() -> intake.take(plugin)).hasMessageStartingWith("jar=libs/b.jar: it is not signed");
+    }
+
+    @Test
     void theStoreMayBePem() throws Exception {
         Path jar = signed(jar(), "own.p12");
 

@@ -1,0 +1,174 @@
+package io.gregor.plugins;
+
+import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.change.PreparedChanges;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.NodeFaults;
+import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.plugin.NamedService;
+import io.gregor.internal.plugin.PluginClassUser;
+import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.plugins.internal.named.NamedClass;
+import io.gregor.plugins.internal.named.YammerReporter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.server.metrics.MetricConfigs;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the reporters of {@code kafka.metrics.reporters}. A reporter runs while the key names it and a plugin has its
+ * class. Shared: the deployer thread and the reconfiguration thread; whoever removes a reporter from the map closes it.
+ */
+@Component(immediate = true)
+public final class YammerReporters implements NodeReconfigurable, PluginClassUser {
+    private static final Logger LOGGER = LoggerFactory.getLogger(YammerReporters.class);
+    private static final Logger IGNORED = LoggerFactory.getLogger("io.gregor.node.internal.UnsupportedSettings");
+    private static final String KEY = MetricConfigs.KAFKA_METRICS_REPORTER_CLASSES_CONFIG;
+
+    private final PluginClasses classes;
+    private final DeployedBundles deployed;
+    private final ClusterResource cluster;
+    private final Runnable afterSwitch = this::closeRemoved;
+    private final Map<String, YammerReporter> running = new ConcurrentHashMap<>();
+    private final Supplier<NodeConfig> config;
+    private volatile List<String> names;
+
+    /** Starts the reporters. The node refuses to start if one of them fails. */
+    @Activate
+    public YammerReporters(
+            @Reference NodeConfig atStart,
+            @Reference NodeIdentity identity,
+            @Reference NodeFaults faults,
+            @Reference PluginClasses classes,
+            @Reference DeployedBundles deployed) {
+        this.classes = classes;
+        this.deployed = deployed;
+        this.cluster = new ClusterResource(identity.clusterId());
+        this.config = () -> deployed.configOr(atStart);
+        this.names = names(atStart);
+        try {
+            names.forEach(name -> startOrWait(name, atStart));
+        } catch (ConfigException refused) {
+            faults.refuseStart(String.valueOf(refused.getMessage()));
+        }
+        deployed.afterSwitch(afterSwitch);
+    }
+
+    private void startOrWait(String name, NodeConfig values) {
+        if (NamedClass.isMissing(name, classes.loader())) {
+            IGNORED.warn("{} is ignored until a plugin has this class; put its jar into deploy/", named(name));
+        } else {
+            use(name, start(name, classes.loader(), values));
+        }
+    }
+
+    @Deactivate
+    void stop() {
+        deployed.forget(afterSwitch);
+        names = List.of();
+        closeRemoved();
+    }
+
+    @Override
+    public boolean owns(String key) {
+        return key.equals(KEY);
+    }
+
+    @Override
+    public PreparedChange prepare(ConfigChange change) {
+        List<String> next = names(change.after());
+        List<String> added = next.stream().filter(name -> !names.contains(name)).toList();
+        added.forEach(name -> YammerReporter.load(named(name), classes.loader()));
+        return PreparedChange.of(() -> {
+            List<PreparedChange> started =
+                    PreparedChanges.prepareAll(added, name -> prepared(name, classes.loader(), change.after()));
+            names = next;
+            var unused = PreparedChanges.inOrder(started).commit();
+            closeRemoved();
+        });
+    }
+
+    @Override
+    public PreparedChange prepareClasses(ClassLoader next) {
+        List<String> changed = names.stream()
+                .filter(name -> !NamedClass.isMissing(name, next) && !isRunning(name, next))
+                .toList();
+        return PreparedChanges.inOrder(PreparedChanges.prepareAll(changed, name -> prepared(name, next, config.get())));
+    }
+
+    private boolean isRunning(String name, ClassLoader loader) {
+        YammerReporter reporter = running.get(name);
+        return reporter != null && reporter.type() == YammerReporter.load(named(name), loader);
+    }
+
+    private PreparedChange prepared(String name, ClassLoader loader, NodeConfig values) {
+        YammerReporter next = start(name, loader, values);
+        return new PreparedChange() {
+            @Override
+            public CompletableFuture<String> commit() {
+                use(name, next);
+                return CompletableFuture.completedFuture("");
+            }
+
+            @Override
+            public void undo() {
+                next.close();
+            }
+        };
+    }
+
+    private YammerReporter start(String name, ClassLoader loader, NodeConfig from) {
+        Map<String, Object> values = new HashMap<>(from.values().originals());
+        values.put("broker.id", Integer.toString(from.nodeId()));
+        return YammerReporter.start(named(name), loader, values, cluster);
+    }
+
+    private void use(String name, YammerReporter next) {
+        close(name);
+        next.registerBean();
+        running.put(name, next);
+        LOGGER.info("metrics reporter is used: {}", named(name));
+        if (!names.contains(name)) {
+            close(name);
+        }
+    }
+
+    private void closeRemoved() {
+        for (String name : List.copyOf(running.keySet())) {
+            if (!names.contains(name)) {
+                close(name);
+            } else if (NamedClass.isMissing(name, classes.loader())) {
+                LOGGER.warn("the plugin of a configured class was removed: {}; put it back into deploy/", named(name));
+                close(name);
+            }
+        }
+    }
+
+    private void close(String name) {
+        YammerReporter reporter = running.remove(name);
+        if (reporter != null) {
+            reporter.close();
+        }
+    }
+
+    private static List<String> names(NodeConfig from) {
+        return from.values().getList(KEY);
+    }
+
+    private static NamedService named(String className) {
+        return new NamedService(KEY, className);
+    }
+}

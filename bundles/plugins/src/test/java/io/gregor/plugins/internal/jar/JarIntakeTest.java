@@ -1,0 +1,103 @@
+package io.gregor.plugins.internal.jar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JarIntakeTest {
+    @TempDir
+    Path home;
+
+    private Path deploy;
+    private JarIntake intake;
+
+    @BeforeEach
+    void makeIntake() throws IOException {
+        deploy = Files.createDirectory(home.resolve("deploy"));
+        intake = new JarIntake(home.resolve("copies"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rules.jar, rules 0.0.0",
+        "rules-1.2.jar, rules 1.2.0",
+        "rules-v1.2.3-SNAPSHOT.jar, rules 1.2.3.SNAPSHOT",
+        "rules-1.2.3.4.5.jar, rules 1.2.3.4-5",
+        "acme-2fa_2.13-7.jar, acme-2fa_2.13 7.0.0",
+        "my rules;x=1.jar, my-rules-x-1 0.0.0",
+        "rules-20250101120000.jar, rules-20250101120000 0.0.0"
+    })
+    void aPlainJarIsNamedAfterItsFile(String file, String expected) throws Exception {
+        assertThat(named(jar(file))).isEqualTo(expected);
+    }
+
+    @Test
+    void aFolderHasTheVersionOfTheJarWithItsName() throws Exception {
+        jar("oauth/asm-9.7.jar");
+        jar("oauth/libs/oauth-0.18.1.jar");
+
+        assertThat(named(deploy.resolve("oauth"))).isEqualTo("oauth 0.18.1");
+    }
+
+    @Test
+    void aFolderWithHalfAJarIsNotTakenAndLeavesNoCopy() throws Exception {
+        jar("rules/a.jar");
+        Path half = jar("rules/b.jar");
+        Files.write(half, Arrays.copyOf(Files.readAllBytes(half), 40));
+
+        assertThat(intake.take(deploy.resolve("rules"))).isEmpty();
+        assertThat(home.resolve("copies")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFolderIsRefusedIfOthersCanWriteToAnyPartOfIt() throws Exception {
+        Path libs = jar("rules/libs/a.jar").getParent();
+        String before = intake.permissions(deploy.resolve("rules"));
+        Files.setPosixFilePermissions(libs, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        assertThatThrownBy(() -> intake.take(deploy.resolve("rules")))
+                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.advice())
+                        .isEqualTo("chmod go-w " + libs));
+        assertThat(intake.permissions(deploy.resolve("rules"))).isNotEqualTo(before);
+    }
+
+    @Test
+    void aFolderWithOnlyHiddenJarsIsRefused() throws Exception {
+        jar("rules/.old/a.jar");
+
+        assertThatThrownBy(() -> intake.take(deploy.resolve("rules"))).hasMessage("the folder has no jar");
+    }
+
+    @Test
+    void aPlainJarCannotReplaceABundleOfTheDistribution() {
+        assertThatThrownBy(() -> intake.take(jar("io.gregor.handlers-data.jar")))
+                .hasMessageContaining("like those of Gregor's bundles");
+    }
+
+    private String named(Path file) throws Exception {
+        BundleManifest manifest = intake.take(file).orElseThrow().manifest();
+        assertThat(manifest.isPlain()).isTrue();
+        return manifest.symbolicName() + " " + manifest.version();
+    }
+
+    private Path jar(String name) throws IOException {
+        Path file = deploy.resolve(name);
+        Files.createDirectories(file.getParent());
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
+            jar.putNextEntry(new JarEntry("a/B.class"));
+        }
+        return file;
+    }
+}
