@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.jmx;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.plugin.YammerViews;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class Beans implements AutoCloseable {
         try {
             ObjectName object = new ObjectName(name);
             registered.put(name, object);
+            YammerViews.INSTANCE.add(name, bean);
             if (isShown.test(name)) {
                 remove(object);
                 server.registerMBean(bean, object);
@@ -61,6 +63,7 @@ public final class Beans implements AutoCloseable {
     public synchronized void remove(String name) {
         ObjectName object = registered.remove(name);
         if (object != null) {
+            YammerViews.INSTANCE.remove(name);
             unregister(object);
         }
     }
@@ -69,6 +72,7 @@ public final class Beans implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        registered.keySet().forEach(YammerViews.INSTANCE::remove);
         registered.values().forEach(this::unregister);
         registered.clear();
     }
