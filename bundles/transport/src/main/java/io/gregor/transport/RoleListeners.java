@@ -14,6 +14,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.BundleUse;
+import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingState;
@@ -296,6 +297,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         registrations.add(ConnectionControl.class, socketServer.control());
         registrations.add(NodeReconfigurable.class, socketServer.settings());
         registrations.add(BundleUse.class, this);
+        registrations.add(PluginClassUser.class, socketServer::prepareClasses);
     }
 
     /**

@@ -226,14 +226,14 @@ final class Listener {
     }
 
     /** Replaces the channels for new connections only. Returns false if the listener changed concurrently. */
-    boolean renew(Setup expected, ListenerChannels channels) {
+    boolean renew(Setup expected, ListenerSettings settings, ListenerChannels channels) {
         ListenerChannels previous;
         synchronized (lock) {
             if (!setup.equals(expected) || !isLive()) {
                 return false;
             }
             previous = setup.channels();
-            setup = setup.with(channels);
+            setup = setup.with(settings).with(channels);
             processors.all().forEach(processor -> processor.channels(channels));
         }
         if (previous != null) {

@@ -31,7 +31,7 @@ final class ListenerSecurityRenewal {
         }
         try {
             ListenerChannels next = factory.channels(setup.configured(), setup.settings(), parts);
-            boolean isDone = listener.renew(setup, next);
+            boolean isDone = listener.renew(setup, setup.settings(), next);
             if (!isDone) {
                 next.retire();
             } else {

@@ -1,6 +1,8 @@
 package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.change.PreparedChanges;
 import io.gregor.internal.dispatch.ApiVersionsResponses;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
@@ -178,6 +180,16 @@ public final class SocketServer {
         if (currentFactory != null) {
             live().forEach(listener -> ListenerSecurityRenewal.renew(listener, currentFactory));
         }
+    }
+
+    /** Prepares the listeners for new versions of their configured classes; see {@link ListenerClasses}. */
+    public PreparedChange prepareClasses(ClassLoader next) {
+        ListenerFactory currentFactory = factory;
+        return PreparedChanges.inOrder(
+                currentFactory == null
+                        ? List.of()
+                        : PreparedChanges.prepareAll(
+                                live(), one -> ListenerClasses.prepare(one, currentFactory, next)));
     }
 
     /** Whether the ports are bound and wait only for {@link #open}. */
