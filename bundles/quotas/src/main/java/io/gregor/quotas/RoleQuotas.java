@@ -9,12 +9,14 @@ import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.quotas.internal.ClientQuotaSubscriber;
 import io.gregor.quotas.internal.ManagedQuotas;
 import io.gregor.quotas.internal.QuotaCallbackSubscription;
+import io.gregor.quotas.internal.ReplaceableCallback;
 import java.util.Map;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
@@ -47,6 +49,7 @@ public final class RoleQuotas {
     private final ServiceRegistrations services;
     private final ManagedQuotas quotas;
     private final ClientQuotaSubscriber subscriber;
+    private final @Nullable ReplaceableCallback callback;
     private @Nullable MetadataFeed feed;
     private @Nullable MetadataSubscription subscription;
     private @Nullable QuotaCallbackSubscription callbackSubscription;
@@ -66,8 +69,10 @@ public final class RoleQuotas {
         this.identity = identity;
         this.faults = faults;
         String prefix = role.property() + "-" + config.nodeId() + "-";
+        this.callback = EngineThread.call(() -> ReplaceableCallback.of(config.values(), metrics, role));
+        var values = callback == null ? config.values() : callback.asConfig();
         this.managers = EngineThread.call(
-                () -> QuotaFactory.instantiate(config.values(), metrics, Time.SYSTEM, prefix, role.property()));
+                () -> QuotaFactory.instantiate(values, metrics, Time.SYSTEM, prefix, role.property()));
         this.quotas = new ManagedQuotas(managers, metrics, prefix, Time.SYSTEM);
         this.subscriber = new ClientQuotaSubscriber(quotas, role == Role.BROKER ? managers : null, config.nodeId());
     }
@@ -77,6 +82,12 @@ public final class RoleQuotas {
     void activate() {
         services.add(ClientQuotas.class, quotas);
         services.add(QuotaView.class, quotas);
+        ReplaceableCallback configured = callback;
+        if (configured != null) {
+            services.add(
+                    PluginClassUser.class,
+                    next -> configured.prepare(next, () -> QuotaCallbackSubscription.changed(managers, quotas)));
+        }
         services.add(
                 ReplicationQuotas.class,
                 new ReplicationQuotas(managers.leader(), managers.follower(), managers.alterLogDirs()));

@@ -53,7 +53,8 @@ public final class QuotaCallbackSubscription implements AutoCloseable {
         return new QuotaCallbackSubscription(installation, faults);
     }
 
-    private static void changed(QuotaManagers managers, ManagedQuotas quotas) {
+    /** Has the managers ask the callback for all limits again. */
+    public static void changed(QuotaManagers managers, ManagedQuotas quotas) {
         managers.quotaConfigChangeListener().onChange();
         for (ClientQuotaType type : ClientQuotaType.values()) {
             quotas.unthrottleRaised(type);
