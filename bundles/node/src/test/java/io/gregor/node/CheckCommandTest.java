@@ -82,14 +82,18 @@ class CheckCommandTest {
     }
 
     @Test
-    void refusesAPlainJarInDeploy() throws IOException {
-        node.jar("home/deploy/rules.jar", "a.Rules");
+    void findsAPlainJarAndTheLibrariesThatAreNotInItsFolder() throws IOException {
+        node.jar("home/deploy/rules/libs/rules.jar", "a.Rules", "b.Near");
+        node.jar("home/deploy/rules/libs/near.jar", "b.Near", "c.Far");
+        node.jar("home/deploy/far.jar", "c.Far");
+        node.jar("home/deploy/old.removed/rules.jar", "a.Rules", "kafka.server.KafkaConfig");
         node.add("authorizer.class.name=a.Rules");
 
         Report report = node.check();
 
-        assertThat(report.under("Stops"))
-                .satisfiesExactlyInAnyOrder(one -> assertThat(one).contains("rules.jar lacks the manifest"));
+        assertThat(report.text()).contains("rules.jar is a plugin for Kafka");
+        assertThat(report.under("Warnings"))
+                .anySatisfy(one -> assertThat(one).contains("other plugins that it uses: far.jar;"));
     }
 
     @Test

@@ -128,7 +128,8 @@ class CheckFromKafkaTest {
                 .satisfiesExactlyInAnyOrder(
                         one -> assertThat(one)
                                 .contains("rules.jar needs Kafka's Scala core", "kafka.server.KafkaConfig"),
-                        one -> assertThat(one).contains("plain.jar lacks the manifest", "uses: json.jar ("),
+                        one -> assertThat(one)
+                                .contains("plain.jar is on Kafka's class path", "a folder in", "uses: json.jar ("),
                         one -> assertThat(one).contains("old.jar", "common.Gone"),
                         one -> assertThat(one).contains("a.Login", "none of the jars"));
     }

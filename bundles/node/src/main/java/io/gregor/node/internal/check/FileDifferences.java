@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings of a file that Kafka and Gregor both accept, but read differently. Owned by the main thread. */
 final class FileDifferences {
     private static final Pattern OF_DIRECTORY = Pattern.compile("(cordoned\\.|metadata\\.)?log\\.dirs?");
     private static final Pattern OF_STORE = Pattern.compile("(listener\\..*)?ssl\\.(key|trust)store\\.location");
-    private static final String SCALA_REPORTERS = "kafka.metrics.reporters";
+    private static final String YAMMER_REPORTERS = "kafka.metrics.reporters";
     private static final String MIGRATION = "zookeeper.metadata.migration.enable";
 
     private final Settings typed;
@@ -38,11 +39,12 @@ final class FileDifferences {
                 paths(key, value.strip(), kafkaDirectory, home);
             }
         });
-        if (!typed.values().getOrDefault(SCALA_REPORTERS, "").isBlank()) {
+        if (Stream.of(typed.values().getOrDefault(YAMMER_REPORTERS, "").split(","))
+                .anyMatch(name -> !name.isBlank() && !PluginNeeds.isAvailable(name.strip()))) {
             findings.differs(
-                    typed.describe(SCALA_REPORTERS, "is ignored: reporters of this kind need Kafka's Scala core"),
-                    "use a reporter for metric.reporters, or JMX");
-            rest = rest.without(SCALA_REPORTERS::equals);
+                    typed.describe(YAMMER_REPORTERS, "is ignored while no plugin has the class"),
+                    "copy the reporter's jars into a folder in deploy/ (docs/kafka-plugins.md)");
+            rest = rest.without(YAMMER_REPORTERS::equals);
         }
         if (Boolean.parseBoolean(typed.values().getOrDefault(MIGRATION, "").strip())) {
             findings.stops(

@@ -1,13 +1,16 @@
 package io.gregor.node.internal.check;
 
+import io.gregor.internal.plugin.DeployFolder;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,26 +28,47 @@ final class Jars implements AutoCloseable {
     private static final Pattern CORE = Pattern.compile("kafka_2\\.\\d+-(\\d.*)\\.jar");
 
     private final Map<Path, JarFile> files = new LinkedHashMap<>();
+    private final Map<JarFile, Path> placeOf = new HashMap<>();
 
     /** Each place is a jar, or a directory of jars. */
     Jars(List<Path> places, Findings findings) {
+        this(places, 1, findings);
+    }
+
+    private Jars(List<Path> places, int depth, Findings findings) {
         for (Path place : places) {
-            File[] inside = place.toFile().listFiles();
-            (inside == null
-                            ? Stream.of(place)
-                            : Stream.of(inside).map(File::toPath).sorted())
-                    .map(Path::normalize)
-                    .filter(path -> path.toString().endsWith(".jar") && Files.exists(path) && !files.containsKey(path))
-                    .forEach(jar -> open(jar, findings));
+            try (Stream<Path> inside = Files.walk(place, depth, FileVisitOption.FOLLOW_LINKS)) {
+                inside.sorted()
+                        .map(Path::normalize)
+                        .filter(path -> path.toString().endsWith(".jar") && Files.isRegularFile(path))
+                        .filter(path -> !files.containsKey(path))
+                        .forEach(jar -> open(jar, place, findings));
+            } catch (IOException | UncheckedIOException unreadable) {
+                if (Files.exists(place)) {
+                    findings.unchecked("path=" + place + ": " + unreadable.getMessage(), "make it readable");
+                }
+            }
         }
     }
 
-    private void open(Path jar, Findings findings) {
+    /** The jars of all plugins. Each plugin is a place. */
+    static Jars ofPlugins(DeployFolder deploy, Findings findings) {
+        return new Jars(deploy.plugins(), Integer.MAX_VALUE, findings);
+    }
+
+    private void open(Path jar, Path place, Findings findings) {
         try {
-            files.put(jar, new JarFile(jar.toFile(), false));
+            JarFile file = new JarFile(jar.toFile(), false);
+            files.put(jar, file);
+            placeOf.put(file, place);
         } catch (IOException unreadable) {
             findings.unchecked("jar=" + jar + ": " + unreadable.getMessage(), "make it readable, or remove it");
         }
+    }
+
+    /** The place in which the jar was found. */
+    Path place(JarFile jar) {
+        return Objects.requireNonNull(placeOf.get(jar));
     }
 
     /** The version in the name of the jar of Kafka's Scala core. */
@@ -62,6 +86,16 @@ final class Jars implements AutoCloseable {
         return files.values().stream()
                 .filter(jar -> jar.getEntry(entry) != null)
                 .findFirst();
+    }
+
+    /** Returns a jar with this class: if possible {@code near} itself, or else one of the same place. */
+    Optional<JarFile> find(String className, JarFile near) {
+        String entry = entry(className);
+        return Stream.concat(Stream.of(near), files.values().stream().filter(jar -> place(jar)
+                        .equals(place(near))))
+                .filter(jar -> jar.getEntry(entry) != null)
+                .findFirst()
+                .or(() -> find(className));
     }
 
     static String entry(String className) {

@@ -26,7 +26,7 @@ final class NamedPlugins {
     private static final Pattern LOGIN_MODULE =
             Pattern.compile("(?im)(?:^|[{;])\\s*(" + CLASS_NAME + ")\\s+(required|requisite|sufficient|optional)\\b");
     private static final Pattern SERVER_SECTION = Pattern.compile("(?s)KafkaServer\\s*\\{.*?}\\s*;");
-    private static final String MANUAL = " (docs/check.md#plugins)";
+    private static final String MANUAL = " (docs/kafka-plugins.md)";
 
     private final Jars deployed;
     private final @Nullable Jars ofKafka;
@@ -123,7 +123,7 @@ final class NamedPlugins {
             }
             findings.stops(
                     subject + ", which is in none of the jars that were found",
-                    "put its bundle into " + deploy
+                    "put its jar into " + deploy
                             + "; with --pid or --kafka-home, this check finds and examines Kafka's jar");
         } catch (IOException unreadable) {
             findings.stops(subject + ", whose jar cannot be read: " + unreadable, "replace the jar");
@@ -136,10 +136,13 @@ final class NamedPlugins {
         String found = subject + ": " + jar.getName();
         boolean isBundle = !Jars.header(jar, "Bundle-SymbolicName").isEmpty()
                 && !Jars.header(jar, "Bundle-ManifestVersion").isEmpty();
-        String libraries =
-                needs.libraries().isEmpty() ? "" : "; embed what it uses: " + String.join(", ", needs.libraries());
-        if (isBundle && jars.equals(deployed)) {
-            findings.fine(found + " is a bundle");
+        if (jars.equals(deployed)) {
+            boolean isOwnBundle = isBundle && !Files.isDirectory(jars.place(jar));
+            findings.fine(found + (isOwnBundle ? " is a bundle" : " is a plugin for Kafka"));
+            if (!isOwnBundle && !needs.elsewhere().isEmpty()) {
+                findings.warns(jar.getName() + " may not see the jars of other plugins that it uses: "
+                        + String.join(", ", needs.elsewhere()) + "; put them into one folder with it" + MANUAL);
+            }
             Stream.of(needs.core(), needs.absent())
                     .filter(classes -> !classes.isEmpty())
                     .forEach(classes -> findings.warns(jar.getName()
@@ -154,15 +157,14 @@ final class NamedPlugins {
             findings.stops(
                     found + " needs classes that Gregor's Kafka libraries do not have: "
                             + Findings.some(needs.absent()),
-                    "use a version for Kafka " + AppInfoParser.getVersion() + ", as a bundle in " + deploy + MANUAL);
-        } else if (isBundle) {
-            findings.stops(
-                    found + " is a bundle, but Gregor does not read Kafka's class path",
-                    "copy it into " + deploy + libraries + MANUAL);
+                    "use a version for Kafka " + AppInfoParser.getVersion() + ", in " + deploy + MANUAL);
         } else {
+            String libraries =
+                    needs.libraries().isEmpty() ? "" : ", with what it uses: " + String.join(", ", needs.libraries());
             findings.stops(
-                    found + " lacks the manifest of a bundle",
-                    "add three lines to the manifest of a copy in " + deploy + libraries + MANUAL);
+                    found + " is on Kafka's class path, which Gregor does not read",
+                    "copy it into " + (isBundle || !libraries.isEmpty() ? "a folder in " : "") + deploy + libraries
+                            + MANUAL);
         }
         return false;
     }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -53,7 +52,7 @@ public final class NodeCheck {
         launch.applyProperties();
         Path deploy = DeployFolder.of(home).folder();
         LoggedWarnings warnings = new LoggedWarnings(findings);
-        try (Jars deployed = new Jars(List.of(deploy), findings);
+        try (Jars deployed = Jars.ofPlugins(DeployFolder.of(home), findings);
                 Jars ofKafka = arguments.isFromKafka
                         ? new Jars(KafkaInstallation.places(arguments, launch), findings)
                         : null) {

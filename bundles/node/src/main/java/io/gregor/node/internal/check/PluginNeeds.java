@@ -18,15 +18,16 @@ import org.apache.kafka.common.utils.Utils;
  * @param core classes of Kafka's Scala core
  * @param absent classes of Kafka's Java packages that Gregor's libraries do not have
  * @param libraries the names of other jars
+ * @param elsewhere the names of those that are not in the same directory or plugin
  */
-record PluginNeeds(Set<String> core, Set<String> absent, Set<String> libraries) {
-    /** The libraries that the engine and the launcher export. */
-    private static final Pattern EXPORTED =
-            Pattern.compile("(javax?|org\\.(apache\\.kafka|slf4j|HdrHistogram|pcollections)"
-                    + "|com\\.(yammer\\.metrics|google\\.re2j|fasterxml\\.jackson\\.(core|databind)))\\..*");
+record PluginNeeds(Set<String> core, Set<String> absent, Set<String> libraries, Set<String> elsewhere) {
+    /** The libraries that a plain jar gets from the engine and the launcher. */
+    private static final Pattern EXPORTED = Pattern.compile(
+            "(javax?|kafka|net\\.jpountz|org\\.(apache\\.(kafka|commons)|slf4j|HdrHistogram|pcollections|jose4j|xerial)"
+                    + "|com\\.(yammer\\.metrics|google\\.re2j|fasterxml\\.jackson|github\\.(benmanes|luben)))\\..*");
 
     static PluginNeeds of(String className, JarFile own, Jars jars) throws IOException {
-        PluginNeeds needs = new PluginNeeds(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+        PluginNeeds needs = new PluginNeeds(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         Set<String> seen = new HashSet<>(Set.of(className));
         Deque<String> open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
@@ -34,9 +35,7 @@ record PluginNeeds(Set<String> core, Set<String> absent, Set<String> libraries) 
             if (EXPORTED.matcher(name).matches() && isAvailable(name)) {
                 continue;
             }
-            JarFile jar = own.getEntry(Jars.entry(name)) != null
-                    ? own
-                    : jars.find(name).orElse(null);
+            JarFile jar = jars.find(name, own).orElse(null);
             String file = jar == null ? "" : new File(jar.getName()).getName();
             if (name.startsWith("kafka.") && (jar == null || file.startsWith("kafka_2."))) {
                 needs.core.add(name);
@@ -45,6 +44,9 @@ record PluginNeeds(Set<String> core, Set<String> absent, Set<String> libraries) 
             } else if (jar != null) {
                 if (!own.equals(jar)) {
                     needs.libraries.add(file);
+                }
+                if (!jars.place(jar).equals(jars.place(own))) {
+                    needs.elsewhere.add(file);
                 }
                 Jars.references(jar, name).stream().filter(seen::add).forEach(open::add);
             }

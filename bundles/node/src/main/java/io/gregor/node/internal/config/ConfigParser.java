@@ -105,7 +105,6 @@ public final class ConfigParser {
                 .flatMap(List::stream)
                 .forEach(warning -> LOGGER.warn("{}", warning));
         KnownKeys.warn(settings);
-        UnsupportedSettings.warn(settings, config);
         ReadableSecrets.warn(settings);
         ValueRules.warn(settings, config);
         QuorumRules.warn(settings, config);

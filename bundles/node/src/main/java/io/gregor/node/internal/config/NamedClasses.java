@@ -51,7 +51,13 @@ final class NamedClasses {
         Class<?> named;
         try {
             named = Class.forName(name, false, Utils.getContextOrKafkaClassLoader());
-        } catch (ClassNotFoundException | LinkageError nowhere) {
+        } catch (LinkageError unusable) {
+            throw settings.refusal(
+                    key,
+                    name,
+                    "cannot be loaded: " + unusable + "; put its jar and the jars of its libraries into one folder in "
+                            + deploy.folder());
+        } catch (ClassNotFoundException nowhere) {
             throw settings.refusal(
                     key,
                     name,
