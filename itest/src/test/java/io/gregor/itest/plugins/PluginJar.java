@@ -45,6 +45,11 @@ public final class PluginJar {
                 .header(Constants.BUNDLE_VERSION, version);
     }
 
+    /** A jar that is not a bundle, with nothing in it yet. */
+    public static PluginJar plain() {
+        return new PluginJar();
+    }
+
     /** Sets a manifest header, replacing any previous value. */
     public PluginJar header(String name, String value) {
         headers.put(name, value);
@@ -84,6 +89,12 @@ public final class PluginJar {
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
+    }
+
+    /** Adds a file. */
+    public PluginJar file(String name, byte[] content) {
+        entries.put(name, content);
+        return this;
     }
 
     /** Adds a text file, such as a component's {@code OSGI-INF/x.xml}. The caller sets Service-Component. */
