@@ -261,9 +261,9 @@ public final class Deployment {
     /** Advances all pending switches, drains and removals. Returns the milliseconds until the next poll is due. */
     public long poll() {
         boolean isSoon = false;
-        boolean isLater = !refused.isEmpty();
         recheckRefusedJars();
         settling.settled(parts.time().nanoseconds()).forEach(this::check);
+        boolean isLater = !refused.isEmpty();
         for (PluginVersions all : List.copyOf(byName.values())) {
             isSoon |= switcher.poll(all);
             PluginBundle serving = all.serving();
