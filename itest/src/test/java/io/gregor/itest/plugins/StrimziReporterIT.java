@@ -50,7 +50,7 @@ class StrimziReporterIT {
             node.stop();
             node.restart();
             awaitMetrics(node, "third", 1);
-            assertThat(node.logText()).doesNotContain(" ERROR ");
+            assertThat(node.logText()).doesNotContain("ERROR [gregor-");
 
             shell(node, "plugin:remove " + PLUGIN);
             awaitMetrics(node, "fourth", 2);

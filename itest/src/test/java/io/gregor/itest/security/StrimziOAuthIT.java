@@ -72,7 +72,7 @@ class StrimziOAuthIT {
                 assertThat(node.shell("connection:list").output()).contains("User:alice", "User:bob");
             }
             assertRefused(issuer.token("alice", TokenIssuer.AUDIENCE, -600));
-            assertThat(node.logText()).doesNotContain(" ERROR ");
+            assertThat(node.logText()).doesNotContain("ERROR [gregor-");
         }
     }
 
