@@ -1,5 +1,6 @@
 package io.gregor.prometheus.internal;
 
+import com.yammer.metrics.core.BeanViews;
 import com.yammer.metrics.core.Counter;
 import com.yammer.metrics.core.Gauge;
 import com.yammer.metrics.core.Histogram;
@@ -39,6 +40,9 @@ final class YammerMetrics {
     }
 
     private static List<Series> series(Named named) {
+        if (BeanViews.isView(named.metric())) {
+            return List.of(); // BeanMetrics has it
+        }
         BeanName bean = beanName(named.name());
         Metric metric = named.metric();
         if (metric instanceof Gauge<?> gauge) {
