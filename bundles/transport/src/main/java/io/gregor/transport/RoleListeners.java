@@ -20,6 +20,7 @@ import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ListenerRegistrar;
+import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.internal.transport.ListenersPrepared;
 import io.gregor.internal.transport.TransportView;
@@ -316,6 +317,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
                 registrations.add(ListenersPrepared.class, new ListenersPrepared() {});
             }
             if (isReady && socketServer.open()) {
+                whileOpen.add(ListenersDrain.class, socketServer.drain());
                 whileOpen.add(ListenersOpen.class, new ListenersOpen() {});
             }
         });

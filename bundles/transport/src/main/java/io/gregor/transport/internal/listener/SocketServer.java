@@ -7,6 +7,7 @@ import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.transport.ConnectionControl;
+import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.transport.internal.connection.DisconnectListeners;
 import io.gregor.transport.internal.connection.DynamicServiceHolder;
@@ -216,6 +217,11 @@ public final class SocketServer {
 
     public ConnectionControl control() {
         return transport.processors();
+    }
+
+    /** Drains all listeners before the node stops. */
+    public ListenersDrain drain() {
+        return new RoleDrain(this, transport);
     }
 
     /** Sets the per-IP connection rate quotas. */
