@@ -64,7 +64,7 @@ public final class ChangeSubmitter {
 
     /** Returns a snapshot of the settings. */
     CurrentSettings current() {
-        return CurrentSettings.of(live(), fixed);
+        return CurrentSettings.of(live(), live().reloaded().orElse(fixed));
     }
 
     /**

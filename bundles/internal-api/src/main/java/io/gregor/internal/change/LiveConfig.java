@@ -3,6 +3,7 @@ package io.gregor.internal.change;
 import io.gregor.internal.node.NodeConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 public interface LiveConfig {
     /** Returns the values in effect. As in Kafka, dynamic values take precedence over the overrides and the file. */
     NodeConfig current();
+
+    /** Returns the static values once a {@link ConfigReload} has replaced those of the {@code NodeConfig} service. */
+    default Optional<NodeConfig> reloaded() {
+        return Optional.empty();
+    }
 
     /** Returns the dynamic values that the metadata log holds for this scope. */
     Map<String, String> stored(Scope scope);

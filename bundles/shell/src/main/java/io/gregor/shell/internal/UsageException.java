@@ -1,10 +1,10 @@
 package io.gregor.shell.internal;
 
 /** Reports that a command did not run because it was not called as its help describes. Immutable. */
-final class UsageException extends IllegalArgumentException {
+public final class UsageException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    UsageException(String message) {
+    public UsageException(String message) {
         super(message);
     }
 }

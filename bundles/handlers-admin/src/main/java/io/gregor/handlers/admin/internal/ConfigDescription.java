@@ -44,7 +44,7 @@ public final class ConfigDescription {
     public DescribeConfigsResult describe(
             DescribeConfigsResource resource, boolean includeSynonyms, boolean includeDocumentation) {
         try {
-            BrokerSettings settings = new BrokerSettings(node.start(), node.live());
+            BrokerSettings settings = new BrokerSettings(node.live().reloaded().orElse(node.start()), node.live());
             return describe(resource, new ConfigEntries(settings, node.isLive(), includeSynonyms, includeDocumentation))
                     .setResourceName(resource.resourceName())
                     .setResourceType(resource.resourceType());
