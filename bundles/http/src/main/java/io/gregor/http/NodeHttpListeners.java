@@ -1,53 +1,46 @@
 package io.gregor.http;
 
 import com.sun.net.httpserver.HttpHandler;
-import io.gregor.http.internal.HttpListener;
+import io.gregor.http.internal.OpenListeners;
 import io.gregor.http.internal.Routes;
-import io.gregor.internal.http.HttpAddresses;
+import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.http.HttpListeners;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
-import java.io.IOException;
+import io.gregor.internal.node.ServiceRegistrations;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens the listeners of {@code gregor.http.listeners}, and routes to the handler services. Shared: any thread. */
 @Component(immediate = true, service = HttpListeners.class)
 public final class NodeHttpListeners implements HttpListeners {
-    private static final Logger LOGGER = LoggerFactory.getLogger(NodeHttpListeners.class);
-
+    private final NodeConfig config;
     private final Routes routes;
-    private final List<HttpListener> listeners = new CopyOnWriteArrayList<>();
+    private final OpenListeners listeners;
+    private final ServiceRegistrations services;
 
-    /** A listener that cannot be opened does not stop the node. */
+    /** Called by Declarative Services. */
     @Activate
-    public NodeHttpListeners(@Reference NodeConfig config, @Reference Readiness readiness) {
-        routes = new Routes(readiness);
-        for (URI address : HttpAddresses.parse(config.values().getList(GregorConfigs.HTTP_LISTENERS_CONFIG))) {
-            try {
-                if (address.getScheme().equals("https")) {
-                    throw new IOException("https is not supported");
-                }
-                listeners.add(HttpListener.open(address, routes));
-            } catch (IOException refused) {
-                LOGGER.warn(
-                        "{}={} cannot be opened, the node runs without it: {}; choose another address",
-                        GregorConfigs.HTTP_LISTENERS_CONFIG,
-                        address,
-                        refused.getMessage());
-            }
-        }
+    public NodeHttpListeners(BundleContext context, @Reference NodeConfig config, @Reference Readiness readiness) {
+        this.config = config;
+        this.routes = new Routes(readiness);
+        this.listeners = new OpenListeners(routes);
+        this.services = new ServiceRegistrations(context);
+    }
+
+    @Activate
+    void start() {
+        EngineThread.run(() -> listeners.follow(config));
+        services.add(NodeReconfigurable.class, listeners);
     }
 
     @Reference(
@@ -69,11 +62,12 @@ public final class NodeHttpListeners implements HttpListeners {
 
     @Override
     public List<URI> addresses() {
-        return listeners.stream().map(HttpListener::address).toList();
+        return listeners.addresses();
     }
 
     @Deactivate
     void stop() {
-        listeners.forEach(HttpListener::close);
+        services.close();
+        listeners.close();
     }
 }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsServer;
 import io.gregor.internal.node.EngineThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,9 +16,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /** One bound address, with threads and limits of its own. Shared: any thread. */
-public final class HttpListener implements AutoCloseable {
+final class HttpListener implements AutoCloseable {
     static final int MAX_BODY_BYTES = 1 << 20;
 
     private static final Duration CLIENT_LIMIT = Duration.ofSeconds(10);
@@ -51,20 +55,37 @@ public final class HttpListener implements AutoCloseable {
                 EngineThread.daemons("gregor-http-" + port + "-"));
     }
 
-    /** Binds the address and serves it. */
-    public static HttpListener open(URI address, HttpHandler routes) throws IOException {
-        return open(address, routes, CLIENT_LIMIT);
+    /**
+     * Binds the address and serves it.
+     *
+     * @param tls makes the engine of each connection; null for plain HTTP
+     */
+    static HttpListener open(URI address, HttpHandler routes, @Nullable Supplier<SSLEngine> tls) throws IOException {
+        return open(address, routes, tls, CLIENT_LIMIT);
     }
 
-    static HttpListener open(URI address, HttpHandler routes, Duration clientLimit) throws IOException {
+    static HttpListener open(URI address, HttpHandler routes, @Nullable Supplier<SSLEngine> tls, Duration clientLimit)
+            throws IOException {
         JDK_SETTINGS.forEach(System.getProperties()::putIfAbsent);
-        InetSocketAddress socket = new InetSocketAddress(address.getHost(), address.getPort());
+        InetSocketAddress socket = resolve(address.getHost(), address.getPort());
+        HttpServer server = tls == null ? HttpServer.create(socket, BACKLOG) : secure(socket, tls);
+        HttpListener listener = new HttpListener(server, address, routes, clientLimit);
+        listener.start();
+        return listener;
+    }
+
+    private static HttpServer secure(InetSocketAddress socket, Supplier<SSLEngine> tls) throws IOException {
+        HttpsServer server = HttpsServer.create(socket, BACKLOG);
+        server.setHttpsConfigurator(new TlsConfigurator(tls));
+        return server;
+    }
+
+    static InetSocketAddress resolve(String host, int port) throws UnknownHostException {
+        InetSocketAddress socket = new InetSocketAddress(host, port);
         if (socket.isUnresolved()) {
             throw new UnknownHostException("the host is unknown");
         }
-        HttpListener listener = new HttpListener(HttpServer.create(socket, BACKLOG), address, routes, clientLimit);
-        listener.start();
-        return listener;
+        return socket;
     }
 
     private void start() {
@@ -98,7 +119,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** The host as configured, and the real port. */
-    public URI address() {
+    URI address() {
         return address;
     }
 
