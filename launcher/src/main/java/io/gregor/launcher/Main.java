@@ -27,12 +27,13 @@ public final class Main {
         try {
             Path distribution = Path.of(System.getProperty("gregor.dist", ".")).toAbsolutePath();
             Path home = Path.of(System.getProperty("gregor.home", distribution.toString()));
-            StartArguments arguments = StartArguments.parse(args, home, distribution);
+            ConfigDirectory directory = ConfigDirectory.of(System.getenv(), distribution);
+            StartArguments arguments = StartArguments.parse(args, home, directory.serverProperties());
             if (arguments.isVersion()) {
                 System.out.println(Version.line());
                 return 0;
             }
-            return runNode(arguments, distribution);
+            return runNode(arguments, distribution, directory.logback());
         } catch (StartRefusedException refused) {
             refused.reason().lines().forEach(ProcessOwner::tell);
             return 1;
@@ -50,13 +51,14 @@ public final class Main {
         return ProcessHandle.current().info().startInstant().orElse(Instant.MAX).minusSeconds(2);
     }
 
-    private static int runNode(StartArguments arguments, Path distribution) throws InterruptedException {
+    private static int runNode(StartArguments arguments, Path distribution, Path logback) throws InterruptedException {
         if (!Files.isReadable(arguments.config())) {
             throw new StartRefusedException("the configuration file cannot be read: " + arguments.config());
         }
+        LogOutput output = LogOutput.of(System.getenv());
         HomeLock lock = HomeLock.take(arguments.home());
         HomeDirectory.prepare(arguments.home(), processStart());
-        ProcessLogging logging = ProcessLogging.start(arguments.home(), distribution);
+        ProcessLogging logging = ProcessLogging.start(arguments.home(), logback, output);
         FailureFile failure = new FailureFile(arguments.home());
         Consumer<String> onFailure = reason -> {
             logging.silenceConsole();
@@ -64,9 +66,10 @@ public final class Main {
             failure.write(reason);
         };
         NodeRun node =
-                NodeRun.of(arguments, distribution, lock, new ProcessOwner(true, STOP_LIMIT, onFailure, System::exit));
+                NodeRun.of(arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "gregor-stop"));
         node.start();
+        logging.reload().ifPresent(node::offer);
         return node.awaitEnd();
     }
 }

@@ -2,10 +2,13 @@ package io.gregor.launcher;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.felix.framework.FrameworkFactory;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.launch.Framework;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +67,19 @@ final class NodeRun {
         } catch (StartRefusedException refused) {
             stop();
             throw refused;
+        }
+    }
+
+    /** Registers the service, unless the node has stopped. */
+    void offer(LogbackReload logging) {
+        BundleContext context = framework.getBundleContext();
+        try {
+            if (context != null) {
+                context.registerService(
+                        Supplier.class, logging, FrameworkUtil.asDictionary(Map.of(LogbackReload.PROPERTY, true)));
+            }
+        } catch (IllegalStateException stopped) {
+            LOGGER.debug("the node has stopped before its start was complete", stopped);
         }
     }
 

@@ -18,10 +18,10 @@ record StartArguments(Path home, Path config, List<String> overrides, boolean is
      * Reads the arguments.
      *
      * @param home the home directory if none is given
-     * @param distribution where the default configuration is
+     * @param defaultConfig the properties file if none is given
      * @throws StartRefusedException if an argument is not understood
      */
-    static StartArguments parse(List<String> arguments, Path home, Path distribution) {
+    static StartArguments parse(List<String> arguments, Path home, Path defaultConfig) {
         Path chosenHome = home;
         @Nullable Path config = null;
         List<String> overrides = new ArrayList<>();
@@ -55,7 +55,7 @@ record StartArguments(Path home, Path config, List<String> overrides, boolean is
                 }
             }
         }
-        Path file = config == null ? distribution.resolve("config/server.properties") : config;
+        Path file = config == null ? defaultConfig : config;
         return new StartArguments(absolute(chosenHome), absolute(file), List.copyOf(overrides), version);
     }
 

@@ -54,6 +54,6 @@ class StartArgumentsTest {
     }
 
     private static StartArguments parse(String... arguments) {
-        return StartArguments.parse(List.of(arguments), HOME, DISTRIBUTION);
+        return StartArguments.parse(List.of(arguments), HOME, DISTRIBUTION.resolve("config/server.properties"));
     }
 }

@@ -7,6 +7,7 @@ import io.gregor.broker.internal.QuorumHighWatermark;
 import io.gregor.broker.internal.ServedMetadataImage;
 import io.gregor.broker.internal.TopicCreation;
 import io.gregor.internal.broker.AutoTopicCreation;
+import io.gregor.internal.broker.ControlledShutdown;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.broker.ProducerIds;
 import io.gregor.internal.broker.StreamsTopicCreation;
@@ -157,6 +158,7 @@ public final class BrokerServer {
             producerIds.prefetch();
             served.unfenced(registration.epoch()).get();
             barrier.caughtUp().get(); // the leader elections of many partitions follow in further batches
+            services.add(ControlledShutdown.class, registration::controlledShutdown);
             services.add(RoleReady.class, new RoleReady() {});
         } catch (Throwable fault) {
             if (!isStopping) {
@@ -170,7 +172,7 @@ public final class BrokerServer {
     void stop() {
         isStopping = true;
         starter.interrupt();
-        registration.controlledShutdown();
+        registration.leave();
         services.close();
         publishers.forEach(BrokerServer::remove);
         topics.close();

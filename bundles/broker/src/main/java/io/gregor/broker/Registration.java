@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -87,6 +88,7 @@ public final class Registration {
     private final CompletableFuture<Void> caughtUp;
     private final Runnable failureWatch;
     private final KafkaMetricsGroup metrics = new KafkaMetricsGroup("kafka.server", "KafkaServer");
+    private final AtomicBoolean isLeaving = new AtomicBoolean();
     private volatile @Nullable BoundListeners bound;
     private volatile Runnable cordonWatch = () -> {};
     private volatile boolean isRegistered;
@@ -182,13 +184,19 @@ public final class Registration {
         lifecycle.resendBrokerRegistration();
     }
 
-    /** Runs controlled shutdown: blocks until the controller has moved leadership away, or that fails or times out. */
-    void controlledShutdown() {
+    /** Runs controlled shutdown as the node stops, unless that is disabled. */
+    void leave() {
         isStopping = true;
-        if (!values.getBoolean(ServerConfigs.CONTROLLED_SHUTDOWN_ENABLE_CONFIG)) {
-            return;
+        if (values.getBoolean(ServerConfigs.CONTROLLED_SHUTDOWN_ENABLE_CONFIG)) {
+            controlledShutdown();
         }
-        lifecycle.beginControlledShutdown();
+    }
+
+    /** Blocks until the controller has moved leadership away. Returns false if that fails or times out. */
+    boolean controlledShutdown() {
+        if (!isLeaving.getAndSet(true)) {
+            lifecycle.beginControlledShutdown();
+        }
         CompletableFuture<Void> shutdown = lifecycle.controlledShutdownFuture().copy();
         shutdown.orTimeout(CONTROLLED_SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         faults.broken().thenRun(() -> shutdown.orTimeout(SHUTDOWN_AFTER_FAULT_TIMEOUT_MS, TimeUnit.MILLISECONDS));
@@ -200,6 +208,7 @@ public final class Registration {
                 CompletableFuture.anyOf(shutdown, channel.nextSuccess()).get(silenceMs, TimeUnit.MILLISECONDS);
             }
             shutdown.get();
+            return true;
         } catch (TimeoutException silence) {
             LOGGER.warn("no controller responds, stopping without controlled shutdown: waitedMs={}", silenceMs);
         } catch (ExecutionException fault) {
@@ -211,6 +220,7 @@ public final class Registration {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
     /** Stops the heartbeats. */

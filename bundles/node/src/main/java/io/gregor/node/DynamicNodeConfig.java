@@ -1,5 +1,6 @@
 package io.gregor.node;
 
+import io.gregor.internal.change.ConfigReload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.NodeReconfigurable;
@@ -66,6 +67,7 @@ public final class DynamicNodeConfig {
     void start() {
         services.add(Journal.class, live.journalService());
         services.add(LiveConfig.class, live);
+        services.add(ConfigReload.class, live);
     }
 
     @Deactivate

@@ -4,7 +4,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.ListenersOpen;
-import io.gregor.node.internal.operate.OwnReplicas;
+import io.gregor.node.internal.start.OwnReplicas;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -20,6 +20,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Works out the node's {@link Readiness} when it is asked. Shared: any thread.
@@ -31,13 +33,15 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  * A node that was ready stays so when a replica falls behind or the quorum loses its leader. Such trouble hits all nodes
  * at once, and clients would be left with none.
  */
-@Component(
-        immediate = true,
-        service = {Readiness.class, NodeReadiness.class})
+@Component(immediate = true)
 public final class NodeReadiness implements Readiness {
+    /** Not below {@code io.gregor}: on a command's thread, the console's lines go to the shell's client. */
+    private static final Logger LOGGER = LoggerFactory.getLogger("gregor.drain");
+
     private final NodeConfig config;
     private final BooleanSupplier isStopping;
     private volatile boolean hasCaughtUp;
+    private volatile boolean isDraining;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, ListenersOpen>> open = List.of();
@@ -63,6 +67,9 @@ public final class NodeReadiness implements Readiness {
         if (isStopping.getAsBoolean()) {
             return new State(Phase.STOPPING, "");
         }
+        if (isDraining) {
+            return new State(Phase.DRAINING, "");
+        }
         MetadataImage image = image();
         if (image.isEmpty()) {
             return new State(Phase.STARTING, "waiting for the metadata of the controller quorum");
@@ -74,6 +81,12 @@ public final class NodeReadiness implements Readiness {
             }
         }
         return config.roles().contains(Role.BROKER) ? ofBroker(image) : new State(Phase.READY, "");
+    }
+
+    @Override
+    public void withdraw(String who) {
+        isDraining = true;
+        LOGGER.info("the node drains: user={}", who);
     }
 
     private State ofBroker(MetadataImage image) {

@@ -10,6 +10,9 @@ public interface Readiness {
     /** The state at this moment. */
     State state();
 
+    /** Ends the readiness for good, because this user drains the node. */
+    void withdraw(String who);
+
     /** What a node is doing. */
     enum Phase {
         /** A role takes no requests yet, or the node has not read the metadata log up to its end. */

@@ -102,6 +102,30 @@ final class ChangeReports {
         journal.put(new JournalLine(entry, NO_NUMBER));
     }
 
+    /** Records a reload of the file, and later the report of its follow-up work. Returns its number. */
+    long reloaded(String who, Map<String, String> before, Map<String, String> after, CompletableFuture<String> report) {
+        JournalLine line = ofFile(who, before, after, JournalLine.APPLIED);
+        var unused = report.thenAccept(text -> scheduler.soon(() -> {
+            if (!text.isEmpty()) {
+                write(line.with(JournalLine.APPLIED + ", " + text));
+            }
+        }));
+        return write(line);
+    }
+
+    /** Records a reload of the file that has changed nothing. Returns its number. */
+    long reloadRefused(String who, Map<String, String> before, Map<String, String> after, String reason) {
+        return write(ofFile(who, before, after, "refused: " + reason));
+    }
+
+    /** Not a change of settings for the journal, because only dynamic values can be undone. */
+    private JournalLine ofFile(String who, Map<String, String> before, Map<String, String> after, String result) {
+        return new JournalLine(
+                new JournalEntry(
+                        journal.nextNumber(), nowMs.getAsLong(), who, FileReload.SOURCE, Scope.NODE, before, after, result, false),
+                NO_NUMBER);
+    }
+
     private static void end(PendingChange change, ApiError error, long number, CompletableFuture<String> report) {
         var unused = report.thenAccept(change.after()::complete);
         change.outcome().complete(new Outcome(error, number, change.after()));

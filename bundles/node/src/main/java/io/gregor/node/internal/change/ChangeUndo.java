@@ -57,6 +57,9 @@ final class ChangeUndo {
         }
         JournalEntry entry = line.entry();
         String change = "change " + entry.number();
+        if (entry.source().equals(FileReload.SOURCE)) {
+            return change + " came from the configuration file: change the file back and run gregor reload";
+        }
         if (!entry.isOfSettings()) {
             return change + " is not a change of settings and cannot be undone here: remove a plugin with"
                     + " plugin:remove, or copy its previous jar into deploy/ to restore that version";

@@ -24,8 +24,11 @@ final class ConfigLayers {
     private static final String OF_CLUSTER = "dynamic default config";
     private static final String OF_NODE = "dynamic broker config";
 
-    private final Settings file;
     private final NodeConfig start;
+    private Settings file;
+    /** The parsed form of {@link #file}. Any thread may read it. */
+    private volatile NodeConfig fixed;
+
     private StoredValues lastRead = StoredValues.NONE;
     private NodeConfig last;
 
@@ -37,12 +40,29 @@ final class ConfigLayers {
     ConfigLayers(Settings file, NodeConfig start) {
         this.file = file;
         this.start = start;
+        this.fixed = start;
         this.last = start;
     }
 
-    /** Returns the static configuration. */
+    /** Returns the static configuration that the node started with. */
     NodeConfig start() {
         return start;
+    }
+
+    /** Returns the static configuration as it was last reloaded. */
+    NodeConfig fixed() {
+        return fixed;
+    }
+
+    Settings file() {
+        return file;
+    }
+
+    /** Replaces the bottom layer with these settings and their parsed form. */
+    void file(Settings next, NodeConfig parsed) {
+        file = next;
+        fixed = parsed;
+        lookUpAgain();
     }
 
     /** Returns the merged, unparsed values, each with its origin. */
@@ -73,7 +93,7 @@ final class ConfigLayers {
      */
     NodeConfig read(StoredValues stored) {
         if (!stored.equals(lastRead)) {
-            last = stored.equals(StoredValues.NONE) ? start : readAgain(stored);
+            last = stored.equals(StoredValues.NONE) ? fixed : readAgain(stored);
             lastRead = stored;
         }
         return last;
@@ -102,7 +122,7 @@ final class ConfigLayers {
     /** Drops the cached configuration, so that the next read asks the config providers again. */
     void lookUpAgain() {
         lastRead = StoredValues.NONE;
-        last = start;
+        last = fixed;
     }
 
     /** Returns the keys whose effective values differ, including keys of single listeners and of plugins. */

@@ -3,6 +3,7 @@ package io.gregor.node.internal.change;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.ConfigVariables;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.KnownKeys;
@@ -13,6 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,6 +126,53 @@ final class EffectiveValues {
         String reason = parts.readAgain(applied.node().keySet());
         if (!reason.isEmpty()) {
             LOGGER.warn("cannot reload settings that were stored again, the previous ones stay in effect: {}", reason);
+        }
+    }
+
+    /** The static settings in effect. */
+    Settings file() {
+        return layers.file();
+    }
+
+    /** Their parsed form. Any thread. */
+    NodeConfig fixed() {
+        return layers.fixed();
+    }
+
+    /** Whether a new static value takes effect without a restart. */
+    boolean canChange(String key) {
+        return parts.owns(key) || key.startsWith("config.providers.");
+    }
+
+    /**
+     * Puts other static settings beneath the dynamic values, in all parts or in none.
+     *
+     * @return the report of the follow-up work
+     * @throws ConfigException or InvalidSettingsException with the reason
+     */
+    CompletableFuture<String> replaceFile(Settings next, boolean isDryRun) {
+        Settings previous = layers.file();
+        NodeConfig previousParsed = layers.fixed();
+        boolean isReplaced = false;
+        try {
+            layers.file(next, ConfigParser.readAgain(next, current.home()));
+            RetentionRules.check(layers.settings(applied), current, layers.read(applied));
+            PreparedParts prepared = parts.prepare(UnaryOperator.identity(), Set.of());
+            if (isDryRun) {
+                prepared.undo();
+                return CompletableFuture.completedFuture("");
+            }
+            Map<String, String> failed = prepared.commit();
+            if (!failed.isEmpty()) {
+                throw new ConfigException(String.join("; ", Set.copyOf(failed.values())));
+            }
+            isReplaced = true;
+            return prepared.report();
+        } finally {
+            if (!isReplaced) {
+                layers.file(previous, previousParsed);
+            }
+            applyStored(); // also takes the parts back that have committed before another one failed
         }
     }
 

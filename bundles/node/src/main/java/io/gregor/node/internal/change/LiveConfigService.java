@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.change.ConfigReload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.NodeReconfigurable;
@@ -9,6 +10,7 @@ import io.gregor.node.internal.config.Settings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -22,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link LiveConfig}: serves reads from snapshots, and hands changes to {@link Reconfiguration} on the
  * reconfiguration thread, which it creates and closes. Shared: any thread.
  */
-public final class LiveConfigService implements LiveConfig, AutoCloseable {
+public final class LiveConfigService implements LiveConfig, ConfigReload, AutoCloseable {
     private final ReconfigurationThread thread;
     private final NodeConfig start;
     private final EffectiveValues values;
     private final ChangeJournal journal;
+    private final ChangeReports reports;
     private final Journal journalService;
     private final ControllerStore ownStore;
     private final Reconfiguration reconfiguration;
@@ -45,7 +48,7 @@ public final class LiveConfigService implements LiveConfig, AutoCloseable {
         values = new EffectiveValues(new ConfigLayers(settings, config));
         journal = ChangeJournal.open(config.home());
         ownStore = new ControllerStore(config, thread);
-        ChangeReports reports = new ChangeReports(journal, thread, Time.SYSTEM::milliseconds);
+        reports = new ChangeReports(journal, thread, Time.SYSTEM::milliseconds);
         journalService = new JournalService(journal, reports, thread);
         reconfiguration = new Reconfiguration(values, reports, ownStore, thread);
     }
@@ -101,6 +104,17 @@ public final class LiveConfigService implements LiveConfig, AutoCloseable {
     @Override
     public CompletableFuture<Outcome> undo(long number, String who, String source, boolean isDryRun) {
         return submit(outcome -> reconfiguration.undo(number, who, source, isDryRun, outcome));
+    }
+
+    @Override
+    public CompletableFuture<Result> reload(String who, boolean isDryRun) {
+        FileReload reload = new FileReload(values, reports, who, isDryRun);
+        return submit(outcome -> reconfiguration.reload(reload, outcome)).thenApply(reload::result);
+    }
+
+    @Override
+    public Optional<NodeConfig> reloaded() {
+        return Optional.of(values.fixed()).filter(fixed -> fixed != start);
     }
 
     /** The outcome completes even if the thread never runs the task: here, or else in {@link #close}. */

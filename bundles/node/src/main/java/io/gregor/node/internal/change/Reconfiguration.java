@@ -30,6 +30,9 @@ final class Reconfiguration {
     /** The outcome of a change that the node cannot finish. */
     static final ApiError STOPPED = new ApiError(Errors.BROKER_NOT_AVAILABLE, "the node stops");
 
+    private static final ApiError NO_IMAGE = new ApiError(
+            Errors.BROKER_NOT_AVAILABLE, "this node has not read the metadata log yet: try again in a moment");
+
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.Reconfiguration");
     private static final Set<Errors> UNKNOWN_OUTCOMES =
             Set.of(Errors.REQUEST_TIMED_OUT, Errors.NETWORK_EXCEPTION, Errors.NOT_CONTROLLER);
@@ -116,6 +119,23 @@ final class Reconfiguration {
         next();
     }
 
+    /** Queues a reload of the configuration file. */
+    void reload(FileReload reload, CompletableFuture<Outcome> outcome) {
+        waiting.add(new QueuedChange(outcome, () -> {
+            try {
+                if (hasImage) {
+                    outcome.complete(reload.run());
+                } else {
+                    ChangeReports.ended(outcome, NO_IMAGE);
+                }
+            } catch (RuntimeException fault) {
+                LOGGER.error("the configuration file cannot be reloaded", fault);
+                ChangeReports.ended(outcome, new ApiError(Errors.UNKNOWN_SERVER_ERROR, "see the node's log"));
+            }
+        }));
+        next();
+    }
+
     private void next() {
         while (!waiting.isEmpty() && isFree()) {
             waiting.remove().begin().run();
@@ -132,8 +152,7 @@ final class Reconfiguration {
 
     private void begin(PendingChange change) {
         if (!hasImage) {
-            String message = "this node has not read the metadata log yet: try again in a moment";
-            ChangeReports.ended(change.outcome(), new ApiError(Errors.BROKER_NOT_AVAILABLE, message));
+            ChangeReports.ended(change.outcome(), NO_IMAGE);
             return;
         }
         change.before(values.stored());

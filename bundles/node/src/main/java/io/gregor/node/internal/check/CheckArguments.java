@@ -1,6 +1,7 @@
 package io.gregor.node.internal.check;
 
 import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.node.internal.config.DefaultFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -38,7 +39,7 @@ public final class CheckArguments {
             """;
 
     final List<String> overrides = new ArrayList<>();
-    Path file = Path.of(System.getProperty("gregor.dist", ""), "config", "server.properties");
+    Path file = DefaultFile.path();
     boolean isFromKafka;
 
     @Nullable

@@ -45,15 +45,29 @@ public final class ConfigParser {
      * @throws InvalidSettingsException if the node cannot start with these settings
      */
     public static NodeConfig read(Settings settings, Path home) {
-        if (settings.keys().isEmpty()) {
-            throw settings.unusable(
-                    "the file is empty or has only comments, begin with a copy of config/server.properties");
-        }
+        refuseEmpty(settings);
         KnownKeys.check(settings);
         try {
             return new ConfigParser(settings, home, true).config();
         } catch (InvalidSettingsException refusal) {
             throw TypingMistakes.behind(refusal, settings);
+        }
+    }
+
+    /** Validates a file that has changed while the node runs. Logs nothing, and does not look at directories. */
+    static void readChangedFile(Settings settings, Path home) {
+        refuseEmpty(settings);
+        try {
+            readAgain(settings, home);
+        } catch (InvalidSettingsException refusal) {
+            throw TypingMistakes.behind(refusal, settings);
+        }
+    }
+
+    private static void refuseEmpty(Settings settings) {
+        if (settings.keys().isEmpty()) {
+            throw settings.unusable(
+                    "the file is empty or has only comments, begin with a copy of config/server.properties");
         }
     }
 

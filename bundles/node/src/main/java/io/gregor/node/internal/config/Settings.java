@@ -159,6 +159,23 @@ public final class Settings {
         return new Settings(file, lines, kept, keptOrigins, Map.of());
     }
 
+    /** Returns a copy in which these keys are set or absent as in the other settings. */
+    Settings withKeysFrom(Set<String> keys, Settings other) {
+        return new Settings(
+                file,
+                assignments,
+                withKeysFrom(keys, values, other.values),
+                withKeysFrom(keys, origins, other.origins),
+                withKeysFrom(keys, provided, other.provided));
+    }
+
+    private static Map<String, String> withKeysFrom(
+            Set<String> keys, Map<String, String> own, Map<String, String> other) {
+        Map<String, String> merged = new HashMap<>(own);
+        keys.forEach(key -> merged.compute(key, (same, previous) -> other.get(key)));
+        return merged;
+    }
+
     /** The file that was read. */
     public Path file() {
         return file;

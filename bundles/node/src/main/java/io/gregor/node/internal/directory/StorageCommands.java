@@ -5,6 +5,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
+import io.gregor.node.internal.config.DefaultFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,7 +45,7 @@ public final class StorageCommands {
                 Path.of(System.getProperty("gregor.home", "")).toAbsolutePath().normalize();
         Path file = arguments.config;
         if (file == null) {
-            file = Path.of(System.getProperty("gregor.dist", ""), "config", "server.properties");
+            file = DefaultFile.path();
         }
         return ConfigParser.read(Settings.read(file, arguments.overrides).provided(), home);
     }

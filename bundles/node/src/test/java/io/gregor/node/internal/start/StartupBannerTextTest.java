@@ -8,6 +8,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.node.internal.config.NodeFile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ class StartupBannerTextTest {
     @Test
     void aSecuredListenerGetsNoPlaintextCommands() {
         String text = text(NodeFile.combined(home).read(), home)
-                .of(Map.of(Role.BROKER, bound(new Endpoint("SSL", SecurityProtocol.SSL, "h", 1))));
+                .of(Map.of(Role.BROKER, bound(new Endpoint("SSL", SecurityProtocol.SSL, "h", 1))), List.of());
 
         assertThat(text)
                 .contains("try it", "--bootstrap-server h:1 --command-config client.properties --topic hello")
@@ -43,11 +44,12 @@ class StartupBannerTextTest {
                                 new Endpoint("SSL", SecurityProtocol.SSL, "h", 1),
                                 new Endpoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "::1", 22001)),
                         Role.CONTROLLER,
-                        bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))));
+                        bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))), List.of(URI.create("http://127.0.0.1:9404")));
 
         assertThat(text)
                 .contains("node 1, broker and controller of cluster abc")
                 .contains("SSL://h:1, PLAINTEXT://[::1]:22001", "CONTROLLER://h:22002")
+                .contains("HTTP at        http://127.0.0.1:9404", "/opt/gregor/bin/gregor console --home " + home)
                 .contains("--bootstrap-server '[::1]:22001' --topic hello")
                 .contains("/opt/gregor/bin/gregor shell --home " + home);
     }
@@ -55,7 +57,7 @@ class StartupBannerTextTest {
     @Test
     void theDistributionsOwnHomeIsNotNamed() {
         String text = text(NodeFile.combined(home).read(), home)
-                .of(Map.of(Role.CONTROLLER, bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))));
+                .of(Map.of(Role.CONTROLLER, bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))), List.of());
 
         assertThat(text)
                 .contains(home.resolve("bin/gregor") + " shell" + System.lineSeparator())
@@ -68,7 +70,7 @@ class StartupBannerTextTest {
         Path odd = Files.createDirectory(home.resolve("jane's $node"));
 
         assertThat(text(NodeFile.combined(odd).read(), Path.of("/opt/my gregor"))
-                        .of(Map.of()))
+                        .of(Map.of(), List.of()))
                 .contains("'/opt/my gregor/bin/gregor' stop --home '" + home + "/jane'\\''s $node'");
     }
 

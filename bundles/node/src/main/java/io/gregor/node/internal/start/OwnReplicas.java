@@ -1,4 +1,4 @@
-package io.gregor.node.internal.operate;
+package io.gregor.node.internal.start;
 
 import java.util.function.Predicate;
 import org.apache.kafka.image.MetadataImage;

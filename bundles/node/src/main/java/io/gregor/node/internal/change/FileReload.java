@@ -1,0 +1,82 @@
+package io.gregor.node.internal.change;
+
+import io.gregor.internal.change.ConfigReload.Result;
+import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.node.internal.config.FileChanges;
+import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.node.internal.config.KnownKeys;
+import io.gregor.node.internal.config.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.server.config.DynamicBrokerConfig;
+
+/**
+ * One reload of the configuration file. It is prepared and committed like a dynamic change; the file is its store. Owned
+ * by the reconfiguration thread.
+ */
+final class FileReload {
+    /** The source of its journal entry. */
+    static final String SOURCE = "file";
+
+    private final EffectiveValues values;
+    private final ChangeReports reports;
+    private final String who;
+    private final boolean isDryRun;
+    private final Set<String> needRestart = new TreeSet<>();
+    private final Map<String, String> overridden = new TreeMap<>();
+    private Map<String, String> before = Map.of();
+    private Map<String, String> after = Map.of();
+
+    FileReload(EffectiveValues values, ChangeReports reports, String who, boolean isDryRun) {
+        this.values = values;
+        this.reports = reports;
+        this.who = who;
+        this.isDryRun = isDryRun;
+    }
+
+    /** Reads the file and applies it. No other change may be pending. */
+    Outcome run() {
+        try {
+            Settings next = readLiveKeys();
+            CompletableFuture<String> report = values.replaceFile(next, isDryRun);
+            boolean isChange = !isDryRun && !(before.isEmpty() && after.isEmpty());
+            return new Outcome(ApiError.NONE, isChange ? reports.reloaded(who, before, after, report) : -1, report);
+        } catch (InvalidSettingsException | ConfigException refused) {
+            String reason = String.valueOf(refused.getMessage());
+            long number = isDryRun ? -1 : reports.reloadRefused(who, before, after, reason);
+            return new Outcome(
+                    new ApiError(Errors.INVALID_CONFIG, reason), number, CompletableFuture.completedFuture(""));
+        }
+    }
+
+    /** Returns the file's settings, in which the keys that need a restart have their previous values. */
+    private Settings readLiveKeys() {
+        FileChanges changes = FileChanges.since(values.file(), values.current().home());
+        Set<String> live = changes.keys();
+        live.stream().filter(key -> !values.canChange(key)).forEach(needRestart::add);
+        live.removeAll(needRestart);
+        Set<String> kept = new TreeSet<>(needRestart);
+        kept.removeIf(key -> !KnownKeys.isKnown(key)); // a plugin that is deployed later finds its keys
+        before = changes.before(live);
+        after = changes.after(live);
+        changes.overridden().forEach(key -> overridden.put(key, "--override"));
+        live.stream().filter(this::isDynamic).forEach(key -> overridden.put(key, "a dynamic value"));
+        return changes.except(kept);
+    }
+
+    private boolean isDynamic(String key) {
+        return DynamicBrokerConfig.brokerConfigSynonyms(key, false).stream().anyMatch(values.stored()::has);
+    }
+
+    /** Any thread, once the outcome is complete. */
+    Result result(Outcome outcome) {
+        return new Result(outcome, before, after, List.copyOf(needRestart), overridden);
+    }
+}

@@ -1,0 +1,136 @@
+package io.gregor.shell;
+
+import io.gregor.internal.broker.ControlledShutdown;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Readiness;
+import io.gregor.internal.replication.PartitionStatus;
+import io.gregor.internal.replication.ReplicationView;
+import io.gregor.internal.transport.ListenersDrain;
+import io.gregor.internal.transport.TransportView;
+import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.UsageException;
+import io.gregor.shell.internal.output.Details;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Descriptor;
+import org.apache.kafka.metadata.Replicas;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/**
+ * The command behind {@code gregor drain}. The controller role keeps working: it hands over when the node stops. Shared:
+ * any thread.
+ */
+@Component(service = DrainCommands.class, immediate = true)
+@ShellScope(scope = "node", function = "drain", example = "node:drain --dry-run")
+public final class DrainCommands {
+    private static final Syntax DRAIN = Syntax.of(DrainCommands.class, "node", "drain");
+    private static final Duration STEP = Duration.ofMillis(500);
+
+    /** Leaves time for the other steps within the five minutes of a command. */
+    private static final int MAX_DELAY_SECONDS = 120;
+
+    private final int nodeId;
+    private final Readiness readiness;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ReplicationView replication;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ControlledShutdown shutdown;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ListenersDrain listeners;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<TransportView> transports = List.of();
+
+    /** Called by Declarative Services. */
+    @Activate
+    public DrainCommands(@Reference NodeConfig config, @Reference Readiness readiness) {
+        this.nodeId = config.nodeId();
+        this.readiness = readiness;
+    }
+
+    @Descriptor("moves leaders and clients away; the broker serves nobody until the node is restarted")
+    @Arguments({
+        "[--delay SECONDS]: how long the node serves on after it is no longer ready, for load balancers; default 0",
+        "[--dry-run]: only counts the partitions that the drain would affect"
+    })
+    public Details drain(CommandSession session, String... typed) throws InterruptedException {
+        ParsedArguments words = DRAIN.read(typed);
+        int delay = words.value("--delay").map(DrainCommands::seconds).orElse(0);
+        PrintStream console = ProgressWaiter.console(session);
+        if (words.has("--dry-run")) {
+            return Details.message("dry run, nothing was changed: " + partitions());
+        }
+        readiness.withdraw(Caller.of(session).user());
+        show(console, "no longer ready" + (delay > 0 ? ", waiting for load balancers: seconds=" + delay : ""));
+        TimeUnit.SECONDS.sleep(delay);
+        ControlledShutdown broker = shutdown;
+        if (broker != null) {
+            show(console, "moving leaders: " + partitions());
+            show(console, broker.run() ? "leaders moved" : "leaders not moved: no controller has confirmed it");
+        }
+        ListenersDrain open = listeners;
+        if (open != null) {
+            show(
+                    console,
+                    new ProgressWaiter(console, this::connections, STEP)
+                            .until(open.drain(), "the listeners still drain, listener:list shows them"));
+        }
+        return Details.message("drained");
+    }
+
+    /** What the cluster loses with this broker. */
+    private String partitions() {
+        ReplicationView view = replication;
+        List<PartitionStatus> inSync = view == null
+                ? List.of()
+                : view.partitions().rows().stream()
+                        .filter(row -> Replicas.contains(row.registration().isr, nodeId))
+                        .toList();
+        return "leaders=" + count(inSync, row -> row.registration().leader == nodeId)
+                + " goOffline=" + count(inSync, row -> row.registration().isr.length == 1)
+                + " goUnderMinIsr="
+                + count(inSync, row -> row.registration().isr.length > 1 && row.registration().isr.length <= row.minIsr());
+    }
+
+    private static long count(List<PartitionStatus> rows, Predicate<PartitionStatus> condition) {
+        return rows.stream().filter(condition).count();
+    }
+
+    private String connections() {
+        return "draining listeners: connections="
+                + transports.stream()
+                        .flatMap(transport -> transport.listeners().stream())
+                        .mapToInt(TransportView.ListenerRow::connections)
+                        .sum();
+    }
+
+    private static int seconds(String word) {
+        if (!word.matches("\\d{1,3}") || Integer.parseInt(word) > MAX_DELAY_SECONDS) {
+            throw new UsageException("--delay " + word + " must be a number of seconds from 0 to " + MAX_DELAY_SECONDS);
+        }
+        return Integer.parseInt(word);
+    }
+
+    private static void show(PrintStream console, String step) {
+        if (!step.isEmpty()) {
+            console.println(step);
+            console.flush();
+        }
+    }
+}

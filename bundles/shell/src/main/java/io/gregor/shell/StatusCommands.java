@@ -1,0 +1,56 @@
+package io.gregor.shell;
+
+import io.gregor.internal.node.Readiness;
+import io.gregor.internal.node.Readiness.Phase;
+import io.gregor.internal.node.Readiness.State;
+import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.output.Details;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Descriptor;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** The command behind {@code gregor status}. Shared: any thread. */
+@Component(service = StatusCommands.class, immediate = true)
+@ShellScope(scope = "node", function = "status", example = "node:status")
+public final class StatusCommands {
+    private static final Syntax STATUS = Syntax.of(StatusCommands.class, "node", "status");
+    private static final Duration WAIT = Duration.ofSeconds(10);
+    private static final Duration STEP = Duration.ofMillis(200);
+
+    private final Readiness readiness;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public StatusCommands(@Reference Readiness readiness) {
+        this.readiness = readiness;
+    }
+
+    @Descriptor("whether this node is ready, and if not why; as /readyz")
+    @Arguments("[--wait]: waits up to 10 seconds for the node to become ready")
+    public Details status(CommandSession session, String... typed) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + (STATUS.read(typed).has("--wait") ? WAIT.toNanos() : 0);
+        ProgressWaiter progress = new ProgressWaiter(
+                ProgressWaiter.console(session), () -> readiness.state().text(), STEP);
+        State state = readiness.state();
+        while (mayBecomeReady(state) && deadlineNs - System.nanoTime() > 0) {
+            progress.showProgress();
+            TimeUnit.NANOSECONDS.sleep(STEP.toNanos());
+            state = readiness.state();
+        }
+        return new Details()
+                .print(state.text())
+                .with("ready", state.isReady())
+                .with("phase", state.phase().text())
+                .with("reason", state.reason().isEmpty() ? null : state.reason());
+    }
+
+    private static boolean mayBecomeReady(State state) {
+        return state.phase() == Phase.STARTING || state.phase() == Phase.CATCHING_UP || state.phase() == Phase.FENCED;
+    }
+}
