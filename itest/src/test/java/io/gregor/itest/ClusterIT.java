@@ -3,6 +3,7 @@ package io.gregor.itest;
 import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.RolloutCases;
+import io.gregor.itest.replication.DrainCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
 import io.gregor.itest.replication.InterBrokerCases;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.Nested;
 class ClusterIT {
     @Nested
     class Failover extends FailoverCases {}
+
+    @Nested
+    class Drain extends DrainCases {}
 
     @Nested
     class Follower extends FollowerCases {}
