@@ -106,7 +106,7 @@ status() {
 # Sets state, and prints each new one. A node that hangs must not hang the caller.
 ask_state() {
   if [[ ! -S $home/run/gregor.sock ]]; then
-    show_state "not ready: its shell is not open"
+    show_state "starting or stopping: its shell is not open"
     return
   fi
   local line client wait=

@@ -2,6 +2,7 @@ package io.gregor.launcher;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.model.ConfigurationModel;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.model.Model;
 import java.io.ByteArrayInputStream;
@@ -70,7 +71,7 @@ final class LogbackReload implements Supplier<String> {
         Model model = trial.buildModelFromSaxEventList(
                 trial.populateSaxEventRecorder(new InputSource(new ByteArrayInputStream(text)))
                         .getSaxEventList());
-        if (model == null) {
+        if (!(model instanceof ConfigurationModel)) {
             throw refusal("it has no <configuration>");
         }
     }

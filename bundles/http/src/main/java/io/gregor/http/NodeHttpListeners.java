@@ -32,7 +32,7 @@ public final class NodeHttpListeners implements HttpListeners {
     @Activate
     public NodeHttpListeners(BundleContext context, @Reference NodeConfig config, @Reference Readiness readiness) {
         this.config = config;
-        this.routes = new Routes(readiness);
+        this.routes = new Routes(readiness::state);
         this.listeners = new OpenListeners(routes);
         this.services = new ServiceRegistrations(context);
     }

@@ -75,8 +75,8 @@ public final class NodeReadiness implements Readiness {
             return new State(Phase.STARTING, "waiting for the metadata of the controller quorum");
         }
         for (Role role : config.roles()) {
-            if (open.stream()
-                    .noneMatch(service -> role.property().equals(service.getKey().get(Role.PROPERTY)))) {
+            if (open.stream().noneMatch(service -> role.property()
+                    .equals(service.getKey().get(Role.PROPERTY)))) {
                 return new State(Phase.STARTING, "the " + role.property() + " takes no requests yet");
             }
         }

@@ -17,6 +17,7 @@ import io.gregor.shell.internal.output.Details;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.felix.service.command.CommandSession;
@@ -69,7 +70,7 @@ public final class DrainCommands {
         "[--delay SECONDS]: how long the node serves on after it is no longer ready, for load balancers; default 0",
         "[--dry-run]: only counts the partitions that the drain would affect"
     })
-    public Details drain(CommandSession session, String... typed) throws InterruptedException {
+    public Details drain(CommandSession session, String... typed) {
         ParsedArguments words = DRAIN.read(typed);
         int delay = words.value("--delay").map(DrainCommands::seconds).orElse(0);
         PrintStream console = ProgressWaiter.console(session);
@@ -78,7 +79,7 @@ public final class DrainCommands {
         }
         readiness.withdraw(Caller.of(session).user());
         show(console, "no longer ready" + (delay > 0 ? ", waiting for load balancers: seconds=" + delay : ""));
-        TimeUnit.SECONDS.sleep(delay);
+        new ProgressWaiter(console, () -> "", STEP).until(new CompletableFuture<String>().completeOnTimeout("", delay, TimeUnit.SECONDS), "the node stops");
         ControlledShutdown broker = shutdown;
         if (broker != null) {
             show(console, "moving leaders: " + partitions());
@@ -102,10 +103,12 @@ public final class DrainCommands {
                 : view.partitions().rows().stream()
                         .filter(row -> Replicas.contains(row.registration().isr, nodeId))
                         .toList();
-        return "leaders=" + count(inSync, row -> row.registration().leader == nodeId)
+        return "leads=" + count(inSync, row -> row.registration().leader == nodeId)
                 + " goOffline=" + count(inSync, row -> row.registration().isr.length == 1)
                 + " goUnderMinIsr="
-                + count(inSync, row -> row.registration().isr.length > 1 && row.registration().isr.length <= row.minIsr());
+                + count(
+                        inSync,
+                        row -> row.registration().isr.length > 1 && row.registration().isr.length <= row.minIsr());
     }
 
     private static long count(List<PartitionStatus> rows, Predicate<PartitionStatus> condition) {

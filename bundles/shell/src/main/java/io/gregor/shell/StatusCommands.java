@@ -8,6 +8,7 @@ import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -33,14 +34,15 @@ public final class StatusCommands {
 
     @Descriptor("whether this node is ready, and if not why; as /readyz")
     @Arguments("[--wait]: waits up to 10 seconds for the node to become ready")
-    public Details status(CommandSession session, String... typed) throws InterruptedException {
+    public Details status(CommandSession session, String... typed) {
         long deadlineNs = System.nanoTime() + (STATUS.read(typed).has("--wait") ? WAIT.toNanos() : 0);
         ProgressWaiter progress = new ProgressWaiter(
                 ProgressWaiter.console(session), () -> readiness.state().text(), STEP);
         State state = readiness.state();
         while (mayBecomeReady(state) && deadlineNs - System.nanoTime() > 0) {
             progress.showProgress();
-            TimeUnit.NANOSECONDS.sleep(STEP.toNanos());
+            progress.until(
+ new CompletableFuture<String>().completeOnTimeout("", STEP.toMillis(), TimeUnit.MILLISECONDS), "the node stops");
             state = readiness.state();
         }
         return new Details()

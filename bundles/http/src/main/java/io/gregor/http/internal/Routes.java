@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public final class Routes implements HttpHandler {
     private static final String LIVE = "/livez";
     private static final String READY = "/readyz";
 
-    private final Readiness readiness;
+    private final Supplier<Readiness.State> readiness;
     private final List<Route> routes = new CopyOnWriteArrayList<>();
 
     private record Route(String path, HttpHandler handler, Semaphore threads) {
@@ -31,7 +32,7 @@ public final class Routes implements HttpHandler {
         }
     }
 
-    public Routes(Readiness readiness) {
+    public Routes(Supplier<Readiness.State> readiness) {
         this.readiness = readiness;
     }
 
@@ -73,7 +74,7 @@ public final class Routes implements HttpHandler {
         } else if (path.equals(LIVE)) {
             PlainText.send(exchange, 200, "alive");
         } else {
-            Readiness.State state = readiness.state();
+            Readiness.State state = readiness.get();
             PlainText.send(exchange, state.isReady() ? 200 : 503, state.text());
         }
     }

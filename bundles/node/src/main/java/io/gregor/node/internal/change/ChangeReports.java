@@ -122,7 +122,15 @@ final class ChangeReports {
     private JournalLine ofFile(String who, Map<String, String> before, Map<String, String> after, String result) {
         return new JournalLine(
                 new JournalEntry(
-                        journal.nextNumber(), nowMs.getAsLong(), who, FileReload.SOURCE, Scope.NODE, before, after, result, false),
+                        journal.nextNumber(),
+                        nowMs.getAsLong(),
+                        who,
+                        FileReload.SOURCE,
+                        Scope.NODE,
+                        before,
+                        after,
+                        result,
+                        false),
                 NO_NUMBER);
     }
 

@@ -6,7 +6,6 @@ import io.gregor.node.internal.config.FileChanges;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.node.internal.config.Settings;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -77,6 +76,11 @@ final class FileReload {
 
     /** Any thread, once the outcome is complete. */
     Result result(Outcome outcome) {
-        return new Result(outcome, before, after, List.copyOf(needRestart), overridden);
+        return new Result(
+                outcome,
+                before,
+                after,
+                needRestart.stream().map(KnownKeys::shown).distinct().toList(),
+                overridden);
     }
 }

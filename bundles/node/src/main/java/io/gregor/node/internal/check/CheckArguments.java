@@ -1,7 +1,7 @@
 package io.gregor.node.internal.check;
 
-import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.DefaultFile;
+import io.gregor.node.internal.config.InvalidSettingsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -20,7 +20,7 @@ public final class CheckArguments {
             Reads a configuration with the rules of a start, and lists all findings. It starts no node,
             binds no port and writes no file, so it can run beside a running node.
 
-              FILE                     a properties file (default: config/server.properties of the distribution)
+              FILE                     a properties file (default: as for gregor start)
               --override KEY=VALUE     overrides a value of the file; may be repeated
               --home DIR               the home with which Gregor will start
               --from-kafka             FILE is a Kafka node's: also tells what Gregor would do differently

@@ -61,7 +61,7 @@ public final class KnownKeys {
             if (topicSynonym == null) {
                 LOGGER.warn(
                         "unknown key is ignored unless a plugin owns it: key={} file={}",
-                        PLAIN_KEY.matcher(key).matches() ? key : SecretKeys.HIDDEN,
+                        shown(key),
                         settings.place(key));
             } else {
                 LOGGER.warn(
@@ -71,6 +71,11 @@ public final class KnownKeys {
                         topicSynonym);
             }
         }
+    }
+
+    /** Hides a key that may be part of a secret. */
+    public static String shown(String key) {
+        return PLAIN_KEY.matcher(key).matches() ? key : SecretKeys.HIDDEN;
     }
 
     private static Set<String> unknown(Settings settings) {

@@ -1,6 +1,7 @@
 package io.gregor.node.internal.config;
 
 import io.gregor.internal.config.Assignment;
+import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.plugin.DeployFolder;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,6 +91,7 @@ public final class ValueRefusal {
                 "id@host:port of each controller, with a port up to 65535, for example 1@127.0.0.1:9093";
             case QuorumConfig.QUORUM_BOOTSTRAP_SERVERS_CONFIG ->
                 "host:port of each controller, without id@ and with a port up to 65535, for example 127.0.0.1:9093";
+            case GregorConfigs.HTTP_LISTENERS_CONFIG -> String.valueOf(key.validator);
             default -> "one or more of " + choices(key);
         };
     }

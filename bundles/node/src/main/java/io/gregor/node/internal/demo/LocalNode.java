@@ -23,7 +23,8 @@ final class LocalNode {
             + " -XX:-UsePerfData -XX:-RecordDynamicDumpInfo -Dgregor.class.archive=";
 
     /** These are meant for a single node: four cannot share its ports and agents. */
-    private static final String DROPPED_VARIABLES = "KAFKA_.*|JMX_PORT|GREGOR_(HEAP_OPTS|LOG_.*|CONFIG_DIR)|LOG_DIR|CLASSPATH|EXTRA_ARGS";
+    private static final String DROPPED_VARIABLES =
+            "KAFKA_.*|JMX_PORT|GREGOR_(HEAP_OPTS|LOG_.*|CONFIG_DIR)|LOG_DIR|CLASSPATH|EXTRA_ARGS";
 
     private static final String REFUSAL = "gregor: ";
 

@@ -28,7 +28,7 @@ public final class FormatArguments {
             and so does a disk that was added or replaced.
 
               -t, --cluster-id ID            the cluster's id; random-uuid makes a new one
-              -c, --config FILE              the node's configuration; config/server.properties if left out
+              -c, --config FILE              the node's configuration; as for gregor start if left out
               --override KEY=VALUE           as for start, repeatable
               --home DIR                     as for start
               -g, --ignore-formatted         leave directories alone that are formatted already

@@ -38,13 +38,15 @@ class StartupBannerTextTest {
     @Test
     void namesTheAddressesThatClientsCanUse() {
         String text = text(NodeFile.combined(home).read(), Path.of("/opt/gregor"))
-                .of(Map.of(
-                        Role.BROKER,
-                        bound(
-                                new Endpoint("SSL", SecurityProtocol.SSL, "h", 1),
-                                new Endpoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "::1", 22001)),
-                        Role.CONTROLLER,
-                        bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))), List.of(URI.create("http://127.0.0.1:9404")));
+                .of(
+                        Map.of(
+                                Role.BROKER,
+                                bound(
+                                        new Endpoint("SSL", SecurityProtocol.SSL, "h", 1),
+                                        new Endpoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "::1", 22001)),
+                                Role.CONTROLLER,
+                                bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))),
+                        List.of(URI.create("http://127.0.0.1:9404")));
 
         assertThat(text)
                 .contains("node 1, broker and controller of cluster abc")
@@ -57,7 +59,11 @@ class StartupBannerTextTest {
     @Test
     void theDistributionsOwnHomeIsNotNamed() {
         String text = text(NodeFile.combined(home).read(), home)
-                .of(Map.of(Role.CONTROLLER, bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))), List.of());
+                .of(
+                        Map.of(
+                                Role.CONTROLLER,
+                                bound(new Endpoint("CONTROLLER", SecurityProtocol.PLAINTEXT, "h", 22002))),
+                        List.of());
 
         assertThat(text)
                 .contains(home.resolve("bin/gregor") + " shell" + System.lineSeparator())
