@@ -65,8 +65,8 @@ public final class Main {
             ProcessOwner.tell(reason);
             failure.write(reason);
         };
-        NodeRun node =
-                NodeRun.of(arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
+        NodeRun node = NodeRun.of(
+                arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "gregor-stop"));
         node.start();
         logging.reload().ifPresent(node::offer);

@@ -98,7 +98,8 @@ class LogOutputTest {
 
     @Test
     void aConfigDirectoryNeedsNoLogbackFile() {
-        ConfigDirectory directory = ConfigDirectory.of(Map.of("GREGOR_CONFIG_DIR", folder.toString()), Path.of("/dist"));
+        ConfigDirectory directory =
+                ConfigDirectory.of(Map.of("GREGOR_CONFIG_DIR", folder.toString()), Path.of("/dist"));
 
         assertThat(directory.serverProperties()).isEqualTo(folder.resolve("server.properties"));
         assertThat(directory.logback()).isEqualTo(Path.of("/dist/config/logback.xml"));

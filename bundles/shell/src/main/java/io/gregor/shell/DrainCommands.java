@@ -79,7 +79,10 @@ public final class DrainCommands {
         }
         readiness.withdraw(Caller.of(session).user());
         show(console, "no longer ready" + (delay > 0 ? ", waiting for load balancers: seconds=" + delay : ""));
-        new ProgressWaiter(console, () -> "", STEP).until(new CompletableFuture<String>().completeOnTimeout("", delay, TimeUnit.SECONDS), "the node stops");
+        new ProgressWaiter(console, () -> "", STEP)
+                .until(
+                        new CompletableFuture<String>().completeOnTimeout("", delay, TimeUnit.SECONDS),
+                        "the node stops");
         ControlledShutdown broker = shutdown;
         if (broker != null) {
             show(console, "moving leaders: " + partitions());

@@ -42,7 +42,8 @@ public final class StatusCommands {
         while (mayBecomeReady(state) && deadlineNs - System.nanoTime() > 0) {
             progress.showProgress();
             progress.until(
- new CompletableFuture<String>().completeOnTimeout("", STEP.toMillis(), TimeUnit.MILLISECONDS), "the node stops");
+                    new CompletableFuture<String>().completeOnTimeout("", STEP.toMillis(), TimeUnit.MILLISECONDS),
+                    "the node stops");
             state = readiness.state();
         }
         return new Details()

@@ -65,11 +65,16 @@ class OperatedNodeIT {
                 .redirectError(home.resolve("err").toFile());
         builder.environment()
                 .putAll(Map.of(
-                        "JAVA_HOME", System.getProperty("java.home"),
-                        "GREGOR_OPTS", GregorProcess.SHORT_LIVED_JVM,
-                        "GREGOR_CONFIG_DIR", home.resolve("etc").toString(),
-                        "GREGOR_LOG_FORMAT", "json",
-                        "GREGOR_LOG_TO", "console"));
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "GREGOR_OPTS",
+                        GregorProcess.SHORT_LIVED_JVM,
+                        "GREGOR_CONFIG_DIR",
+                        home.resolve("etc").toString(),
+                        "GREGOR_LOG_FORMAT",
+                        "json",
+                        "GREGOR_LOG_TO",
+                        "console"));
         node = builder.start();
     }
 
@@ -111,8 +116,11 @@ class OperatedNodeIT {
                 .contains("12", "file or --override");
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + PORT))) {
-            ConfigEntry threads =
-                    admin.describeConfigs(List.of(broker)).all().get().get(broker).get("num.io.threads");
+            ConfigEntry threads = admin.describeConfigs(List.of(broker))
+                    .all()
+                    .get()
+                    .get(broker)
+                    .get("num.io.threads");
             assertThat(threads.value()).isEqualTo("12");
             assertThat(threads.source()).isEqualTo(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
         }
@@ -122,11 +130,14 @@ class OperatedNodeIT {
     @Order(3)
     void aListenerThatCannotBeOpenedIsRefusedInAChange() throws IOException {
         Map.of(
-                        "127.0.0.1:1", "must be a list of http://host:port",
-                        "http://127.0.0.1:" + TAKEN_PORT, "choose another address",
-                        "https://127.0.0.1:0", "there is no certificate")
-                .forEach((value, reason) -> assertThat(
-                                ShellSocket.call(home, "config:set " + KEY + value).output())
+                        "127.0.0.1:1",
+                        "must be a list of http://host:port",
+                        "http://127.0.0.1:" + TAKEN_PORT,
+                        "choose another address",
+                        "https://127.0.0.1:0",
+                        "there is no certificate")
+                .forEach((value, reason) -> assertThat(ShellSocket.call(home, "config:set " + KEY + value)
+                                .output())
                         .contains("refused", reason));
 
         configure(KEY + "https://127.0.0.1:0");

@@ -44,9 +44,8 @@ public abstract class DrainCases {
         cluster.topics().create("alone", List.of(2));
         cluster.topics().create("tight", List.of(3, 2), "min.insync.replicas=2");
 
-        soon().untilAsserted(() -> assertThat(
-                        cluster.shell(2, "node:drain --dry-run").output())
-                .contains("goOffline=1 goUnderMinIsr=1"));
+        soon().untilAsserted(() ->
+                assertThat(cluster.shell(2, "node:drain --dry-run").output()).contains("goOffline=1 goUnderMinIsr=1"));
         assertThat(cluster.shell(2, "node:status").output()).startsWith("ready");
     }
 
@@ -59,9 +58,7 @@ public abstract class DrainCases {
         Path home = cluster.spec(id).home();
         return GregorProcess.gregor(
                 home,
-                Stream.concat(
-                                Stream.of(command, "--home=" + home),
-                                Stream.of(options))
+                Stream.concat(Stream.of(command, "--home=" + home), Stream.of(options))
                         .toArray(String[]::new));
     }
 }

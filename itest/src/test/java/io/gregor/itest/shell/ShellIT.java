@@ -159,8 +159,9 @@ class ShellIT {
             assertThat(call("help " + command)).contains("example: ").endsWith("\0" + "0");
         }
         assertThat(call("shell:complete con"))
-                .isEqualTo("config:reload\nconfig:rollout\nconfig:set\nconfig:show\nconfig:unset\nconnection:kill\nconnection:list\n\0"
-                        + "0");
+                .isEqualTo(
+                        "config:reload\nconfig:rollout\nconfig:set\nconfig:show\nconfig:unset\nconnection:kill\nconnection:list\n\0"
+                                + "0");
     }
 
     @Test

@@ -41,7 +41,12 @@ class RandomSettingsIT {
                 Files.writeString(home.resolve("my.properties"), text.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
 
         try (GregorProcess node = GregorProcess.launch(
-                        file.toString(), home, GregorProcess.freePort(), GregorProcess.freePort(), "log.dir=other", "gregor.http.listeners=")
+                        file.toString(),
+                        home,
+                        GregorProcess.freePort(),
+                        GregorProcess.freePort(),
+                        "log.dir=other",
+                        "gregor.http.listeners=")
                 .awaitReady()) {
             assertThat(node.consoleText().lines().filter(line -> line.matches("\\[.*] (INFO|WARN) .*")))
                     .filteredOn(line -> !line.contains("starting Gregor"))

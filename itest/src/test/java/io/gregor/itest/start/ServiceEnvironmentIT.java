@@ -55,8 +55,8 @@ class ServiceEnvironmentIT {
         ENVIRONMENT.put("JMX_PORT", String.valueOf(JMX_PORT));
         node = launch(
                 "node",
-                "gregor start --home 'my knöten' --override gregor.http.listeners= --override listeners=PLAINTEXT://127.0.0.1:" + GregorProcess.freePort()
-                        + ",CONTROLLER://127.0.0.1:" + GregorProcess.freePort());
+                "gregor start --home 'my knöten' --override gregor.http.listeners= --override listeners=PLAINTEXT://127.0.0.1:"
+                        + GregorProcess.freePort() + ",CONTROLLER://127.0.0.1:" + GregorProcess.freePort());
         await().atMost(GregorProcess.READY_LIMIT)
                 .until(() -> !node.isAlive() || read("node.out").contains("Ctrl-C here"));
         assertThat(node.isAlive()).as(read("node.out") + read("node.err")).isTrue();
