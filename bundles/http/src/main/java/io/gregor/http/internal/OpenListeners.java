@@ -52,9 +52,11 @@ public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
     /** Closes the listeners that the settings no longer name, and opens the missing ones. */
     public synchronized void follow(NodeConfig config) {
         List<URI> wanted = isClosed ? List.of() : configured(config);
-        List.copyOf(open.keySet()).stream()
-                .filter(address -> !wanted.contains(address))
-                .forEach(address -> Objects.requireNonNull(open.remove(address)).close());
+        for (URI address : List.copyOf(open.keySet())) {
+            if (!wanted.contains(address)) {
+                Objects.requireNonNull(open.remove(address)).close();
+            }
+        }
         for (URI address : wanted) {
             try {
                 if (!open.containsKey(address)) {
