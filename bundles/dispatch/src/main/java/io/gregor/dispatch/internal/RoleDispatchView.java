@@ -14,6 +14,7 @@ import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import io.gregor.internal.dispatch.FilterRow;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Shared: any thread. Reports the request queue, handlers and filters of one role to the shell and the deployer. */
 public final class RoleDispatchView implements DispatchView {
@@ -39,6 +40,16 @@ public final class RoleDispatchView implements DispatchView {
     @Override
     public Map<String, ApiTotals> totals() {
         return metrics.totals();
+    }
+
+    @Override
+    public TimeTotals timeTotals() {
+        return metrics.timeTotals();
+    }
+
+    @Override
+    public void whileBusy(@Nullable Runnable task) {
+        metrics.whileBusy(task);
     }
 
     @Override

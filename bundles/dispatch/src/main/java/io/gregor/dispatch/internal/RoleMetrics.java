@@ -14,6 +14,7 @@ import io.gregor.dispatch.internal.request.RequestLog;
 import io.gregor.dispatch.internal.thread.BackgroundWork;
 import io.gregor.dispatch.internal.thread.HandlerPool;
 import io.gregor.dispatch.internal.thread.HandlerThreads;
+import io.gregor.dispatch.internal.thread.IdleTime;
 import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
@@ -35,6 +36,7 @@ final class RoleMetrics implements CompletedRequests, AutoCloseable {
     private final Beans beans;
     private final RequestStats stats;
     private final DecayingRate idleRate;
+    private final IdleTime idle;
 
     RoleMetrics(
             RoleContext role,
@@ -51,6 +53,7 @@ final class RoleMetrics implements CompletedRequests, AutoCloseable {
                 System::nanoTime,
                 work -> channel.putCallback(new BackgroundWork(work)));
         this.stats = requests.stats();
+        this.idle = pool.idle();
         this.idleRate = stats.rate(pool.idle()::ns, true);
         stats.track(role.handlers().idleRate());
         channel.putCallback(new BackgroundWork(() -> {
@@ -86,6 +89,21 @@ final class RoleMetrics implements CompletedRequests, AutoCloseable {
                 stats.recentP99(RequestMetric.RESPONSE_SEND_TIME),
                 channel.depth(),
                 channel.capacity());
+    }
+
+    DispatchView.TimeTotals timeTotals() {
+        return new DispatchView.TimeTotals(
+                stats.allRequests(),
+                stats.sum(RequestMetric.REQUEST_QUEUE_TIME),
+                stats.sum(RequestMetric.LOCAL_TIME),
+                stats.sum(RequestMetric.REMOTE_TIME),
+                stats.sum(RequestMetric.RESPONSE_QUEUE_TIME) + stats.sum(RequestMetric.RESPONSE_SEND_TIME),
+                idle.ns(stats.nowNs()));
+    }
+
+    /** See {@link DispatchView#whileBusy}. */
+    void whileBusy(@Nullable Runnable task) {
+        stats.onBusyTick(task == null ? null : () -> channel.putCallback(new BackgroundWork(task)));
     }
 
     /** The number of completed requests of an API key. */

@@ -65,6 +65,26 @@ public interface DispatchView {
     /** The metrics that show where requests spend their time. */
     MetricsSummary metricsSummary();
 
+    /**
+     * Where all completed requests have spent their time since the node started. Immutable.
+     *
+     * @param queueNs their wait for a handler thread
+     * @param localNs their time on handler threads
+     * @param remoteNs their wait for records, followers, group members or the controller
+     * @param responseNs the time from the response to its last byte on the socket
+     * @param handlerIdleNs the mean idle time of a handler thread
+     */
+    record TimeTotals(long requests, long queueNs, long localNs, long remoteNs, long responseNs, long handlerIdleNs) {}
+
+    /** The totals of all APIs together. Cheap: it merges no histograms. */
+    TimeTotals timeTotals();
+
+    /**
+     * Has a handler thread run a brief task every five seconds in which the role serves ten requests a second or more.
+     * The requests drive it, so it costs an idle node nothing. Replaces the previous task; null sets none.
+     */
+    void whileBusy(@Nullable Runnable task);
+
     /** Requests that wait for a handler thread. */
     int queueDepth();
 

@@ -36,11 +36,28 @@ public interface TransportView {
             long ageMs,
             long idleMs) {}
 
+    /** What a processor has done since it started. {@code queued} is the length of its response queue now. */
+    record ProcessorTotals(
+            int id,
+            String listener,
+            int connections,
+            int queued,
+            long closed,
+            long requests,
+            long bytesIn,
+            long bytesOut,
+            long busyNs) {}
+
     /** All listeners, in the order of the configuration. */
     List<ListenerRow> listeners();
 
     /** All processors, by id. */
     List<ProcessorRow> processors();
+
+    /** The totals of all processors, by id. */
+    default List<ProcessorTotals> totals() {
+        return List.of();
+    }
 
     /** All connections. */
     List<ConnectionRow> connections();

@@ -96,6 +96,11 @@ public final class DecayingHistogram {
         }
     }
 
+    /** The sum of all values. Any thread. */
+    public long sum() {
+        return (long) total(SUM);
+    }
+
     /** One of {@link #COUNT}, {@link #SUM}, {@link #SQUARES}, {@link #MIN}, {@link #MAX}. Any thread. */
     double total(int which) {
         return (double) NUMBER.getOpaque(totals, which);

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestStats implements CompletedRequests {
     private static final long NS_PER_S = 1_000_000_000L;
+    private static final int BUSY_REQUESTS_PER_TICK = 50;
 
     private final LongSupplier clockNs;
     private final long originNs;
@@ -37,6 +39,8 @@ public final class RequestStats implements CompletedRequests {
     private final AtomicLong nextTickNs;
     private final List<DecayingRate> rates = new CopyOnWriteArrayList<>();
     private volatile Stripes stripes = new Stripes(new StatsStripe[8], List.of());
+    private volatile @Nullable Runnable onBusyTick;
+    private volatile long requestsAtTick;
 
     /**
      * Is notified of the first occurrence of a version or an error, possibly more than once. Runs on the recording
@@ -76,9 +80,27 @@ public final class RequestStats implements CompletedRequests {
         long nowNs = request.times().completedNs();
         long dueNs = nextTickNs.get();
         if (nowNs >= dueNs && nextTickNs.compareAndSet(dueNs, nowNs + DecayingRate.TICK_NS)) {
-            rates.forEach(rate -> rate.update(nowNs));
+            tick(nowNs);
         }
         ownStripe().add(request, slots.of(request.subject()), firstSeen);
+    }
+
+    private void tick(long nowNs) {
+        rates.forEach(rate -> rate.update(nowNs));
+        Runnable listener = onBusyTick;
+        if (listener != null) {
+            long before = requestsAtTick;
+            long now = allRequests();
+            requestsAtTick = now;
+            if (now - before >= BUSY_REQUESTS_PER_TICK) {
+                listener.run();
+            }
+        }
+    }
+
+    /** Sets what a recording thread runs at each tick of the rates that follows many requests. It must not block. */
+    public void onBusyTick(@Nullable Runnable listener) {
+        onBusyTick = listener;
     }
 
     /** Creates a rate that completed requests advance. */
@@ -119,6 +141,27 @@ public final class RequestStats implements CompletedRequests {
     public long requests(int... of) {
         long[] sum = new long[1];
         forSlots(of, api -> sum[0] += api.requests());
+        return sum[0];
+    }
+
+    /** How many requests there were. */
+    public long allRequests() {
+        return sumOfAll(ApiStats::requests);
+    }
+
+    /** The sum of a metric over all requests, in its recorded unit. */
+    public long sum(RequestMetric metric) {
+        return sumOfAll(api -> {
+            DecayingHistogram histogram = api.histogram(metric);
+            return histogram == null ? 0 : histogram.sum();
+        });
+    }
+
+    private long sumOfAll(ToLongFunction<ApiStats> value) {
+        long[] sum = new long[1];
+        for (StatsStripe stripe : stripes.all) {
+            stripe.forAll(api -> sum[0] += value.applyAsLong(api));
+        }
         return sum[0];
     }
 

@@ -69,6 +69,31 @@ class RequestStatsTest {
     }
 
     @Test
+    void sumsTheTimesOfAllRequests() {
+        stats.add(heartbeat(4, Errors.NONE, 30 * MS));
+        stats.add(heartbeat(3, Errors.NONE, 30 * MS));
+
+        assertThat(stats.allRequests()).isEqualTo(2);
+        assertThat(stats.sum(RequestMetric.LOCAL_TIME)).isEqualTo(40 * MS);
+    }
+
+    @Test
+    void onlyATickAfterManyRequestsIsBusy() {
+        AtomicLong busyTicks = new AtomicLong();
+        stats.onBusyTick(busyTicks::incrementAndGet);
+
+        for (int requests : new int[] {3, 60, 3}) {
+            for (int i = 0; i < requests; i++) {
+                stats.add(heartbeat(4, Errors.NONE, MS));
+            }
+            clock.addAndGet(6 * SECOND);
+        }
+        stats.add(heartbeat(4, Errors.NONE, MS));
+
+        assertThat(busyTicks).hasValue(1);
+    }
+
+    @Test
     void reportsTheFirstOccurrenceOfEachVersionAndError() {
         stats.add(heartbeat(4, Errors.NONE, MS));
         stats.add(heartbeat(4, Errors.NONE, MS));

@@ -38,6 +38,7 @@ final class NetworkCounters {
     final WindowedSum reauthenticationMs;
     final WindowedMax slowestReauthentication;
 
+    private final long startNs;
     private long turnBeganNs;
     private long excludedNs;
 
@@ -61,7 +62,13 @@ final class NetworkCounters {
         reauthenticationFailures = new WindowedSum(windows);
         reauthenticationMs = new WindowedSum(windows);
         slowestReauthentication = new WindowedMax(windows);
-        turnBeganNs = windows.startNs();
+        startNs = windows.startNs();
+        turnBeganNs = startNs;
+    }
+
+    /** All time outside of select. Any thread. */
+    long busyNs(long nowNs) {
+        return nowNs - startNs - waiting.totalNs(nowNs);
     }
 
     /** Called before a blocking select. */

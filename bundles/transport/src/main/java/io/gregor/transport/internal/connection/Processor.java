@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.internal.transport.TransportView.ProcessorTotals;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.ListenerChannels;
@@ -107,6 +108,20 @@ public final class Processor implements Runnable {
     /** The number in the thread's name. */
     public int id() {
         return id;
+    }
+
+    /** A snapshot for the transport view. Any thread. */
+    public ProcessorTotals totals(long nowNs) {
+        return new ProcessorTotals(
+                id,
+                listener(),
+                connectionCount(),
+                queuedResponses(),
+                counters.closed.total(),
+                counters.framesReceived.total(),
+                counters.bytesRead.total(),
+                counters.bytesWritten.total(),
+                counters.busyNs(nowNs));
     }
 
     ProcessorMetrics metrics() {

@@ -37,6 +37,14 @@ final class SocketServerView implements TransportView {
     }
 
     @Override
+    public List<ProcessorTotals> totals() {
+        long nowNs = transport.time().nanoseconds();
+        return all().sorted(Comparator.comparingInt(Processor::id))
+                .map(processor -> processor.totals(nowNs))
+                .toList();
+    }
+
+    @Override
     public List<ConnectionRow> connections() {
         long nowNs = transport.time().nanoseconds();
         return all().flatMap(processor -> processor.connections().all().stream())
