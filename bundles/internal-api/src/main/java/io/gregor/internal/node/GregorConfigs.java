@@ -55,6 +55,12 @@ public final class GregorConfigs {
     /** Default of {@link #SSL_STORE_CHECK_INTERVAL_MS_CONFIG}. */
     public static final long SSL_STORE_CHECK_INTERVAL_MS_DEFAULT = 1_000;
 
+    /** Further host names under which browsers may ask for the console. */
+    public static final String CONSOLE_HOSTS_CONFIG = "gregor.console.hosts";
+
+    /** Whether users may log in to the console across a network without TLS. */
+    public static final String CONSOLE_ALLOW_PLAINTEXT_CONFIG = "gregor.console.allow.plaintext";
+
     /** What a node must prove to know before another node installs code for it. It is never dynamic. */
     public static final String CLUSTER_SECRET_CONFIG = "gregor.cluster.secret";
 
@@ -102,6 +108,18 @@ public final class GregorConfigs {
                     ConfigDef.Importance.LOW,
                     "Whether the connections of a listener are drained, as for a removed listener, when its protocol or one"
                             + " of its security settings has changed. Otherwise they stay open with the previous settings.")
+            .define(
+                    CONSOLE_HOSTS_CONFIG,
+                    ConfigDef.Type.LIST,
+                    "",
+                    ConfigDef.Importance.LOW,
+                    "Further host names under which browsers may ask for the console.")
+            .define(
+                    CONSOLE_ALLOW_PLAINTEXT_CONFIG,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether users may log in to the console across a network without TLS.")
             .define(
                     HANDLER_SWAP_TIMEOUT_MS_CONFIG,
                     ConfigDef.Type.LONG,
