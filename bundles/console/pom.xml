@@ -33,6 +33,12 @@
       <artifactId>osgi.core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.felix</groupId>
+      <artifactId>org.apache.felix.gogo.runtime</artifactId>
+      <version>${felix.gogo.runtime.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.gregor</groupId>
       <artifactId>testing</artifactId>
     </dependency>

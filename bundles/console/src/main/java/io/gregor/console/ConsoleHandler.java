@@ -1,0 +1,56 @@
+package io.gregor.console;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import io.gregor.console.internal.web.Backend;
+import io.gregor.console.internal.web.Routes;
+import io.gregor.internal.http.HttpListeners;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Readiness;
+import io.gregor.internal.shell.Commands;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Serves the page and the API. Their classes are loaded with the first request. Shared: any thread. */
+@Component(property = {HttpListeners.PATH + "=" + Routes.PAGE, HttpListeners.PATH + "=" + Routes.API})
+public final class ConsoleHandler implements HttpHandler {
+    private final AtomicReference<@Nullable Routes> routes = new AtomicReference<>();
+    private final NodeConfig config;
+    private final Readiness readiness;
+    private final NodeGate gate;
+    private final FlowRecorder flows;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Commands commands;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public ConsoleHandler(
+            @Reference NodeConfig config,
+            @Reference Readiness readiness,
+            @Reference NodeGate gate,
+            @Reference FlowRecorder flows) {
+        this.config = config;
+        this.readiness = readiness;
+        this.gate = gate;
+        this.flows = flows;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        Objects.requireNonNull(routes.updateAndGet(built -> built == null ? build() : built))
+                .handle(exchange);
+    }
+
+    private Routes build() {
+        return new Routes(new Backend(config, readiness, gate, flows::flow, () -> Optional.ofNullable(commands)));
+    }
+}

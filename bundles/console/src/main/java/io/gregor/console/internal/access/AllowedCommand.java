@@ -1,0 +1,94 @@
+package io.gregor.console.internal.access;
+
+import static io.gregor.console.internal.access.Need.ALTER;
+import static io.gregor.console.internal.access.Need.ALTER_CONFIGS;
+import static io.gregor.console.internal.access.Need.DESCRIBE;
+import static io.gregor.console.internal.access.Need.DESCRIBE_CONFIGS;
+import static io.gregor.console.internal.access.Need.LOGIN;
+import static io.gregor.console.internal.access.Need.OWNER;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A shell command that may run over HTTP. What is not in {@link #ALL} is refused, for everybody. Immutable.
+ *
+ * @param isChange whether it changes something, and so takes POST instead of GET
+ * @param options the options that it may be given
+ */
+public record AllowedCommand(String name, Need need, boolean isChange, List<String> options, String summary) {
+    private static final String DRY_RUN = "--dry-run";
+
+    /** The table. */
+    public static final List<AllowedCommand> ALL = List.of(
+            show("node:show", DESCRIBE, "This node"),
+            list("node:list", DESCRIBE, "The nodes of the cluster"),
+            list("listener:list", DESCRIBE, "Listeners"),
+            list("processor:list", DESCRIBE, "Network threads"),
+            list("connection:list", DESCRIBE, "Connections"),
+            show("queue:show", DESCRIBE, "The request queues"),
+            show("tune:show", DESCRIBE, "The bottleneck of the last minute"),
+            list("handler:list", DESCRIBE, "API keys and their handlers"),
+            list("filter:list", DESCRIBE, "Request filters"),
+            list("plugin:list", DESCRIBE, "Plugins"),
+            show("plugin:show", DESCRIBE, "One plugin, and its trial"),
+            list("certificate:list", DESCRIBE, "Certificates"),
+            list("log-dir:list", DESCRIBE, "Log directories"),
+            list("acl:list", DESCRIBE, "ACLs"),
+            list("replica:list", DESCRIBE, "Partitions and their replicas", "--problems"),
+            list("reassignment:list", DESCRIBE, "Reassignments"),
+            list("topic:list", LOGIN, "Topics"),
+            list("group:list", LOGIN, "Groups"),
+            list("group:lag", LOGIN, "The lag of groups"),
+            show("config:show", DESCRIBE_CONFIGS, "Settings"),
+            list("quota:list", DESCRIBE_CONFIGS, "Quotas"),
+            list("change:list", DESCRIBE_CONFIGS, "The journal", "--local"),
+            show("change:show", DESCRIBE_CONFIGS, "One change, before and after"),
+            change("config:set", ALTER_CONFIGS, "Set dynamic values", DRY_RUN, "--cluster"),
+            change("config:unset", ALTER_CONFIGS, "Delete dynamic values", DRY_RUN, "--cluster"),
+            change("listener:add", ALTER_CONFIGS, "Add a listener", DRY_RUN, "--protocol", "--advertised", "--set"),
+            change("listener:set", ALTER_CONFIGS, "Change a listener", DRY_RUN),
+            change("listener:remove", ALTER_CONFIGS, "Drain and remove a listener", DRY_RUN),
+            change("processors:set", ALTER_CONFIGS, "Set the number of network threads", DRY_RUN),
+            change("handlers:threads", ALTER_CONFIGS, "Set the number of handler threads", DRY_RUN),
+            change("change:undo", ALTER_CONFIGS, "Undo a change", DRY_RUN),
+            change("certificate:reload", ALTER_CONFIGS, "Reread the stores of a listener"),
+            change("connection:kill", ALTER, "Close a connection", DRY_RUN),
+            change("filter:reset", ALTER, "Enable a disabled filter"),
+            change("plugin:try", OWNER, "Put a jar on trial", "--share", "--for", "--max-errors", "--max-latency"),
+            change("plugin:keep", OWNER, "End a trial and keep the plugin"),
+            change("plugin:remove", OWNER, "Remove a plugin"));
+
+    /** Whatever the shell might take for an option. */
+    private static final Pattern OPTION = Pattern.compile("\\p{Pd}\\D");
+
+    /** The command of this name. */
+    public static Optional<AllowedCommand> named(String name) {
+        return ALL.stream().filter(command -> command.name().equals(name)).findFirst();
+    }
+
+    /** The first of these words that is an option which this command may not be given. */
+    public Optional<String> foreignOption(List<String> words) {
+        return words.stream()
+                .filter(word -> OPTION.matcher(word).lookingAt())
+                .map(word -> word.split("=", 2)[0])
+                .filter(option -> !options.contains(option))
+                .findFirst();
+    }
+
+    private static AllowedCommand show(String name, Need need, String summary) {
+        return new AllowedCommand(name, need, false, List.of(), summary);
+    }
+
+    private static AllowedCommand list(String name, Need need, String summary, String... options) {
+        List<String> all =
+                Stream.concat(Stream.of(options), Stream.of("--sort", "--top")).toList();
+        return new AllowedCommand(name, need, false, all, summary);
+    }
+
+    private static AllowedCommand change(String name, Need need, String summary, String... options) {
+        return new AllowedCommand(name, need, true, List.of(options), summary);
+    }
+}

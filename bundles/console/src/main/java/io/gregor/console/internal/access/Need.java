@@ -1,0 +1,30 @@
+package io.gregor.console.internal.access;
+
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** What a user must have to run a command. The node's own user has all of it. */
+public enum Need {
+    /** Any login. */
+    LOGIN,
+    DESCRIBE,
+    DESCRIBE_CONFIGS,
+    ALTER,
+    ALTER_CONFIGS,
+    /** No ACL suffices, because the command decides which code runs or reads the node's files. */
+    OWNER;
+
+    /** The operation on the cluster that an ACL must allow. */
+    Optional<AclOperation> operation() {
+        return this == LOGIN || this == OWNER ? Optional.empty() : Optional.of(AclOperation.valueOf(name()));
+    }
+
+    /** Says it in a few words. */
+    public String text() {
+        return switch (this) {
+            case LOGIN -> "a login";
+            case OWNER -> "the token of the node's own user, which gregor console prints";
+            default -> name() + " on the cluster";
+        };
+    }
+}

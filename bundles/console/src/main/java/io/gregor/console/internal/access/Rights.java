@@ -1,0 +1,77 @@
+package io.gregor.console.internal.access;
+
+import io.gregor.internal.dispatch.Authorization;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the authorizer about the user of one HTTP request. Owned by the thread of that request. */
+public final class Rights {
+    private static final String CONSOLE = "console";
+
+    private final User user;
+    private final InetAddress address;
+    private final @Nullable Authorization authorization;
+    private final Map<Question, Boolean> answers = new HashMap<>();
+
+    private record Question(AclOperation operation, ResourceType type, String name) {}
+
+    /** Without an authorization, as while the node starts, only the node's own user has rights. */
+    public Rights(User user, InetAddress address, @Nullable Authorization authorization) {
+        this.user = user;
+        this.address = address;
+        this.authorization = authorization;
+    }
+
+    /** Whose rights these are. */
+    public User user() {
+        return user;
+    }
+
+    /** Whether the user has what is needed. The authorizer logs a denial only if {@code isLogged}. */
+    public boolean has(Need need, boolean isLogged) {
+        return user.isOwner()
+                || need == Need.LOGIN
+                || need.operation()
+                        .filter(operation ->
+                                isAllowed(operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME, isLogged))
+                        .isPresent();
+    }
+
+    /** Whether no row is hidden from the user. */
+    public boolean seesAll() {
+        return user.isOwner() || (authorization != null && authorization.isOpen());
+    }
+
+    /** Whether the user may do this to a topic or a group. Nothing is logged, as rows are asked for again and again. */
+    boolean may(AclOperation operation, ResourceType type, String name) {
+        return answers.computeIfAbsent(
+                new Question(operation, type, name), question -> isAllowed(operation, type, name, false));
+    }
+
+    private boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
+        return authorization != null && authorization.isAllowed(context(), operation, type, name, false, isLogged);
+    }
+
+    private RequestContext context() {
+        return new RequestContext(
+                new RequestHeader(ApiKeys.METADATA, ApiKeys.METADATA.latestVersion(), CONSOLE, 0),
+                CONSOLE,
+                address,
+                user.principal(),
+                new ListenerName(CONSOLE),
+                SecurityProtocol.SASL_PLAINTEXT,
+                ClientInformation.EMPTY,
+                false);
+    }
+}

@@ -1,0 +1,23 @@
+package io.gregor.console.internal.web;
+
+import io.gregor.console.internal.access.Gate;
+import io.gregor.console.internal.flow.Flow;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Readiness;
+import io.gregor.internal.shell.Commands;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * The node, as the routes see it. Immutable.
+ *
+ * @param flows the flow of a role, with the points after a time
+ * @param commands empty while the shell's bundle does not run
+ */
+public record Backend(
+        NodeConfig config,
+        Readiness readiness,
+        Gate gate,
+        BiFunction<String, Long, Optional<Flow>> flows,
+        Supplier<Optional<Commands>> commands) {}

@@ -1,0 +1,115 @@
+package io.gregor.console.internal.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.gregor.console.internal.access.AllowedCommand;
+import io.gregor.console.internal.access.Need;
+import io.gregor.console.internal.access.OwnersSettings;
+import io.gregor.console.internal.access.Rights;
+import io.gregor.console.internal.access.VisibleRows;
+import io.gregor.internal.shell.Commands;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Runs a shell command for a user who may, and returns the part of its JSON that they may see. Immutable. */
+final class CommandCalls {
+    /** What the journal names as the source of a change. */
+    static final String SOURCE = "console";
+
+    private static final int MISUSED = 2;
+
+    private final Supplier<Optional<Commands>> commands;
+
+    /** What a command has printed, and its notes, such as which node did not answer. */
+    record Reply(Object result, List<String> notes) {}
+
+    CommandCalls(Supplier<Optional<Commands>> commands) {
+        this.commands = commands;
+    }
+
+    Reply run(AllowedCommand command, Call call, Rights rights) throws IOException {
+        if (!command.isChange()) {
+            List<String> arguments = call.parameters("arg");
+            check(command, arguments, rights);
+            return visible(execute(command, arguments, rights), rights);
+        }
+        Errors outcome = Errors.INVALID_REQUEST;
+        try {
+            List<String> arguments = arguments(call.body());
+            check(command, arguments, rights);
+            Reply reply = all(execute(command, arguments, rights));
+            outcome = Errors.NONE;
+            return reply;
+        } catch (Refusal refusal) {
+            outcome = refusal.status() == Refusal.FORBIDDEN ? Errors.CLUSTER_AUTHORIZATION_FAILED : outcome;
+            throw refusal;
+        } finally {
+            Audit.write(call, rights.user().who(), command.name(), outcome);
+        }
+    }
+
+    static void require(Rights rights, Need need, String what) {
+        if (!rights.has(need, true)) {
+            throw new Refusal(
+                    Refusal.FORBIDDEN,
+                    "not allowed to principal=" + rights.user().who() + ": " + what + " needs " + need.text());
+        }
+    }
+
+    private static List<String> arguments(JsonNode body) {
+        JsonNode given = body.path("arguments");
+        if (!(given.isArray() || given.isMissingNode()) || !given.valueStream().allMatch(JsonNode::isTextual)) {
+            throw new Refusal(Refusal.MALFORMED, "arguments must be an array of texts");
+        }
+        return given.valueStream().map(JsonNode::textValue).toList();
+    }
+
+    private static void check(AllowedCommand command, List<String> arguments, Rights rights) {
+        require(rights, command.need(), command.name());
+        command.foreignOption(arguments).ifPresent(option -> {
+            throw new Refusal(
+                    Refusal.MALFORMED,
+                    "unknown option=" + option + "; over HTTP, " + command.name() + " takes " + command.options());
+        });
+        if (command.need() == Need.LOGIN && !rights.seesAll() && !arguments.isEmpty()) {
+            throw new Refusal(
+                    Refusal.FORBIDDEN,
+                    command.name() + " takes no arguments from a user under ACLs, because a filter would reveal hidden"
+                            + " cells: filter its result");
+        }
+        if (command.isChange()) {
+            OwnersSettings.firstIn(arguments).ifPresent(key -> require(rights, Need.OWNER, "key=" + key));
+        }
+    }
+
+    private Commands.Result execute(AllowedCommand command, List<String> arguments, Rights rights) {
+        List<String> words = new ArrayList<>(List.of(command.name(), "-o", "json"));
+        words.addAll(arguments);
+        Commands.Result result = commands.get()
+                .orElseThrow(() -> new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops"))
+                .run(rights.user().who(), SOURCE, words);
+        if (result.status() != 0) {
+            throw new Refusal(
+                    result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED,
+                    result.errors().strip());
+        }
+        return result;
+    }
+
+    private static Reply all(Commands.Result result) {
+        return new Reply(new RawValue(result.output().strip()), result.errors().lines().toList());
+    }
+
+    /** The notes of a table may name any topic, so only a user who sees all gets them. */
+    private static Reply visible(Commands.Result result, Rights rights) throws IOException {
+        if (!rights.seesAll() && Call.JSON.readTree(result.output()) instanceof ArrayNode rows) {
+            return new Reply(new VisibleRows(rights).of(rows), List.of());
+        }
+        return all(result);
+    }
+}

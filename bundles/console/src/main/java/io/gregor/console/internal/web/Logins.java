@@ -1,0 +1,120 @@
+package io.gregor.console.internal.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gregor.console.internal.access.AllowedCommand;
+import io.gregor.console.internal.access.Gate;
+import io.gregor.console.internal.access.LoginAttempts;
+import io.gregor.console.internal.access.Need;
+import io.gregor.console.internal.access.Rights;
+import io.gregor.console.internal.access.User;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Begins, finds and ends sessions. The key travels in the header {@code Authorization} and never in a cookie: a browser
+ * sends cookies to every port of a host, and also on behalf of foreign pages. Shared: any thread.
+ */
+final class Logins {
+    private static final int MAX_CREDENTIAL_LENGTH = 1024;
+
+    private final LoginAttempts attempts = new LoginAttempts(System::nanoTime);
+    private final Gate gate;
+    private final NodeConfig config;
+    private final Guards guards;
+
+    Logins(Backend backend, Guards guards) {
+        this.gate = backend.gate();
+        this.config = backend.config();
+        this.guards = guards;
+    }
+
+    /** Exchanges a token, or a name and a password, for the key of a session. */
+    Object begin(Call call) throws IOException {
+        guards.checkTakesSecrets(call.isPrivate());
+        JsonNode body = call.body();
+        User user = body.has("token") ? byToken(text(body, "token")) : byPassword(call, body);
+        Audit.write(call, user.who(), "login", Errors.NONE);
+        return describe(gate.rights(user, call.address()))
+                .put("key", gate.sessions().open(user));
+    }
+
+    Object show(Call call) {
+        return describe(rights(call));
+    }
+
+    Object end(Call call) {
+        rights(call);
+        gate.sessions().close(call.sessionKey());
+        return Map.of();
+    }
+
+    /** Returns the rights of the call's user, and refuses a call without one. */
+    Rights rights(Call call) {
+        guards.checkTakesSecrets(call.isPrivate());
+        Optional<User> user = gate.sessions().find(call.sessionKey());
+        if (user.isEmpty()) {
+            call.setHeader("WWW-Authenticate", "Bearer");
+            throw new Refusal(Refusal.NOT_LOGGED_IN, "no session, or it has ended: log in");
+        }
+        return gate.rights(user.get(), call.address());
+    }
+
+    private User byToken(String token) {
+        return gate.sessions()
+                .redeem(token)
+                .orElseThrow(() -> new Refusal(
+                        Refusal.NOT_LOGGED_IN, "this token is used up or too old: gregor console prints a new one"));
+    }
+
+    private User byPassword(Call call, JsonNode body) {
+        String name = text(body, "user");
+        String password = text(body, "password");
+        if (!gate.takesPasswords()) {
+            throw new Refusal(
+                    Refusal.FORBIDDEN,
+                    "this node takes no passwords while it starts or has a principal.builder.class: use gregor console");
+        }
+        if (!attempts.begin(call.address(), name)) {
+            call.setHeader("Retry-After", String.valueOf(LoginAttempts.WINDOW.toSeconds()));
+            throw new Refusal(Refusal.TOO_MANY, "too many wrong passwords: try again in a minute");
+        }
+        Optional<User> user = gate.check(name, password);
+        if (user.isEmpty()) {
+            Audit.write(call, "User:" + name, "login", Errors.SASL_AUTHENTICATION_FAILED);
+            throw new Refusal(Refusal.NOT_LOGGED_IN, "wrong user name or password");
+        }
+        attempts.succeeded(call.address(), name);
+        return user.get();
+    }
+
+    private static String text(JsonNode body, String field) {
+        String text = body.path(field).textValue();
+        if (text == null || text.isEmpty() || text.length() > MAX_CREDENTIAL_LENGTH) {
+            throw new Refusal(
+                    Refusal.MALFORMED, field + " must be a text of 1 to " + MAX_CREDENTIAL_LENGTH + " characters");
+        }
+        return text;
+    }
+
+    private ObjectNode describe(Rights rights) {
+        List<Need> held = Arrays.stream(Need.values())
+                .filter(need -> rights.has(need, false))
+                .toList();
+        ObjectNode session = Call.JSON.createObjectNode();
+        session.put("user", rights.user().who()).put("nodeId", config.nodeId());
+        config.roles().stream().sorted().map(Role::property).forEach(session.putArray("roles")::add);
+        ArrayNode commands = session.putArray("commands");
+        AllowedCommand.ALL.stream()
+                .filter(command -> held.contains(command.need()))
+                .forEach(command -> commands.add(command.name()));
+        return session;
+    }
+}

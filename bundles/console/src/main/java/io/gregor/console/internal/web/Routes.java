@@ -1,0 +1,123 @@
+package io.gregor.console.internal.web;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.gregor.console.internal.access.AllowedCommand;
+import io.gregor.console.internal.access.Need;
+import io.gregor.console.internal.flow.Flow;
+import io.gregor.internal.node.Readiness;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Passes a request through the guards to its route. Shared: any thread. */
+public final class Routes {
+    /** The path of the page and its files. */
+    public static final String PAGE = "/console";
+
+    /** The path of the API. */
+    public static final String API = "/api";
+
+    private final Backend backend;
+    private final Guards guards;
+    private final Logins logins;
+    private final Map<Route, Responder> responders = new LinkedHashMap<>();
+
+    record Route(String method, String path) {}
+
+    private interface Responder {
+        Object respond(Call call) throws IOException;
+    }
+
+    /** Serves a node. */
+    public Routes(Backend backend) {
+        this(backend, Guards.of(backend.config()));
+    }
+
+    Routes(Backend backend, Guards guards) {
+        this.backend = backend;
+        this.guards = guards;
+        this.logins = new Logins(backend, guards);
+        add("GET", "/status", this::status);
+        add("GET", "/openapi.json", call -> OpenApi.description());
+        add("POST", "/session", logins::begin);
+        add("GET", "/session", logins::show);
+        add("DELETE", "/session", logins::end);
+        add("GET", "/flow", this::flow);
+        CommandCalls commands = new CommandCalls(backend.commands());
+        for (AllowedCommand command : AllowedCommand.ALL) {
+            responders.put(routeOf(command), call -> commands.run(command, call, logins.rights(call)));
+        }
+    }
+
+    /** The command {@code listener:list} is {@code GET /api/listener/list}. */
+    static Route routeOf(AllowedCommand command) {
+        return new Route(
+                command.isChange() ? "POST" : "GET", API + "/" + command.name().replace(':', '/'));
+    }
+
+    Set<Route> all() {
+        return responders.keySet();
+    }
+
+    private void add(String method, String path, Responder responder) {
+        responders.put(new Route(method, API + path), responder);
+    }
+
+    /** Responds to a request below {@link #PAGE} or {@link #API}. */
+    public void handle(HttpExchange exchange) throws IOException {
+        Call call = new Call(exchange);
+        Guards.protect(call);
+        try {
+            guards.checkHost(call.header("Host").orElse(""));
+            if (call.path().startsWith(PAGE)) {
+                PageFiles.send(call);
+            } else {
+                Guards.checkOrigin(call);
+                call.sendJson(Call.OK, responder(call).respond(call));
+            }
+        } catch (Refusal refusal) {
+            call.sendJson(refusal.status(), Map.of("error", String.valueOf(refusal.getMessage())));
+        }
+    }
+
+    private Responder responder(Call call) {
+        Responder found = responders.get(new Route(call.method(), call.path()));
+        if (found != null) {
+            return found;
+        }
+        Set<String> methods = all().stream()
+                .filter(route -> route.path().equals(call.path()))
+                .map(Route::method)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (methods.isEmpty()) {
+            throw new Refusal(Refusal.NOT_FOUND, "no such path, " + API + "/openapi.json lists all");
+        }
+        call.setHeader("Allow", String.join(", ", methods));
+        throw new Refusal(Refusal.WRONG_METHOD, "use " + String.join(" or ", methods));
+    }
+
+    private Object status(Call call) {
+        Readiness.State state = backend.readiness().state();
+        boolean takesSecrets = guards.takesSecrets(call.isPrivate());
+        return new Status(
+                state.isReady(), state.text(), takesSecrets, takesSecrets && backend.gate().takesPasswords());
+    }
+
+    /** All that a stranger learns. */
+    record Status(boolean ready, String state, boolean takesTokens, boolean takesPasswords) {}
+
+    private Flow flow(Call call) {
+        CommandCalls.require(logins.rights(call), Need.DESCRIBE, "the flow of requests");
+        String role = call.parameters("role").stream().findFirst().orElse("broker");
+        String afterMs = call.parameters("afterMs").stream().findFirst().orElse("0");
+        if (!afterMs.matches("\\d{1,18}")) {
+            throw new Refusal(Refusal.MALFORMED, "afterMs must be milliseconds since the epoch");
+        }
+        return backend.flows()
+                .apply(role, Long.parseLong(afterMs))
+                .orElseThrow(() -> new Refusal(Refusal.FAILED, "role=" + role + " does not run on this node"));
+    }
+}

@@ -1,0 +1,92 @@
+// Logs in, draws the header, and shows the page that the address names.
+
+import {logIn, logOut, request, resume, session} from './api.js';
+import {h} from './dom.js';
+import changes from './pages/changes.js';
+import cluster from './pages/cluster.js';
+import connections from './pages/connections.js';
+import login from './pages/login.js';
+import plugins from './pages/plugins.js';
+import requests from './pages/requests.js';
+import {badge} from './parts.js';
+import {View} from './view.js';
+
+const PAGES = new Map(Object.entries({requests, connections, changes, plugins, cluster}));
+const STATUS_MS = 10_000;
+const THEME = 'gregor.theme';
+
+const main = document.getElementById('page');
+const header = new View(document.getElementById('top'));
+const status = {};
+let view;
+let problem;
+
+const capital = name => name[0].toUpperCase() + name.slice(1);
+
+function place() {
+  const [name, detail] = location.hash.slice(1).split('/');
+  return PAGES.has(name) ? {name, detail} : {name: 'requests'};
+}
+
+async function enter(proof) {
+  problem = await logIn(proof).catch(error => error.message);
+  if (problem && view && !session) view.redraw();
+  else show();
+}
+
+function route() {
+  const token = new URLSearchParams(location.hash.slice(1)).get('token');
+  if (!token) return show();
+  history.replaceState(null, '', '#requests');
+  return enter({token});
+}
+
+function show() {
+  const {name, detail} = place();
+  view?.close();
+  document.getElementById('command').close();
+  main.replaceChildren();
+  view = new View(main);
+  if (session) PAGES.get(name)(view, detail);
+  else login(view, {status, problem: () => problem, submit: enter});
+  document.title = session ? `${capital(name)} · node ${session.nodeId} · Gregor` : 'Gregor';
+  header.redraw();
+}
+
+function switchTheme() {
+  const root = document.documentElement.dataset;
+  const isDark = root.theme ? root.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+  localStorage.setItem(THEME, (root.theme = isDark ? 'light' : 'dark'));
+}
+
+function state() {
+  if (status.error) return badge('no answer', 'bad');
+  return status.state && h('span', {title: status.state}, badge(status.state.split(':')[0], status.ready ? 'good' : 'warn'));
+}
+
+header.show(() => [
+  h('h1', h('img', {src: 'icon.svg', alt: '', width: 26, height: 26}), 'Gregor'),
+  h('div.node', session && `node ${session.nodeId} `, state()),
+  h('nav', {'aria-label': 'Pages'}, session && [...PAGES.keys()].map((name, i) =>
+    h('a', {href: '#' + name, 'aria-current': name === place().name && 'page', title: `Key ${i + 1}`}, capital(name)))),
+  h('div.tools',
+    h('button', {onclick: switchTheme, 'aria-label': 'Dark or light', title: 'Dark or light'}, h('span.theme')),
+    session && [h('span.user', session.user), h('button', {onclick: logOut}, 'Log out')]),
+], () => session || view?.redraw());
+
+header.poll(status, STATUS_MS, () => request('GET', 'status'));
+
+addEventListener('keydown', event => {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, select, dialog')) return;
+  const name = [...PAGES.keys()][event.key - 1];
+  if (name && session) location.hash = name;
+  if (event.key === '/' && document.getElementById('filter')) {
+    event.preventDefault();
+    document.getElementById('filter').focus();
+  }
+});
+
+if (localStorage.getItem(THEME)) document.documentElement.dataset.theme = localStorage.getItem(THEME);
+addEventListener('hashchange', route);
+addEventListener('loggedout', show);
+resume().then(route);

@@ -1,0 +1,126 @@
+// The cluster: nodes, replicas, groups, certificates and disks.
+
+import {session} from '../api.js';
+import {commandButton} from '../command.js';
+import {h} from '../dom.js';
+import {byteRate, bytes, count, duration, time} from '../format.js';
+import {badge, bar, panel, table} from '../parts.js';
+
+const SOON_MS = 30 * 864e5;
+const TOP = ['--top', '200'];
+
+const partition = {title: 'Partition', field: 'topic', cell: row => `${row.topic}-${row.partition}`};
+const state = {title: 'State', field: 'state', cell: row => badge(row.state)};
+const why = {title: 'Why', field: 'cause', wrap: true, cell: row => row.cause && [h('b', row.cause), ' ', row.why, h('div.note', row.remedy)]};
+
+function certificateEnd({leftMs, untilMs}) {
+  const left = leftMs < 0 ? badge('expired') : badge(`in ${duration(leftMs)}`, leftMs < SOON_MS ? 'warn' : 'good');
+  return h('span', {title: time(untilMs)}, left);
+}
+
+const TABLES = {
+  behind: {
+    title: 'Replicas behind',
+    words: ['replica:list', '--problems', ...TOP],
+    everyMs: 10_000,
+    key: row => `${row.topic} ${row.partition} ${row.out}`,
+    none: 'Every replica is in sync.',
+    columns: [partition, state,
+      {title: 'Leader', field: 'leader', number: count},
+      {title: 'Behind', field: 'out', number: count},
+      {title: 'Lag', field: 'lag', number: count},
+      {title: 'For', field: 'outOfSyncMs', number: duration}, why],
+  },
+  moving: {
+    title: 'Reassignments',
+    words: ['reassignment:list', ...TOP],
+    everyMs: 10_000,
+    key: row => `${row.topic} ${row.partition} ${row.broker}`,
+    none: 'No replica is moving.',
+    columns: [partition,
+      {title: 'Replicas', cell: row => `${row.from.join(', ')} → ${row.to.join(', ')}`},
+      {title: 'Copy on', field: 'broker', number: count},
+      {title: 'Progress', field: 'progressPercent', cell: row => h('div.progress', bar(row.progressPercent / 100), `${count(row.progressPercent)} %`)},
+      {title: 'Size', field: 'sizeBytes', number: bytes},
+      {title: 'Rate', field: 'bytesPerSecond', number: byteRate},
+      {title: 'Left', field: 'leftMs', number: duration}, why],
+  },
+  groups: {
+    title: 'Groups',
+    words: ['group:list'],
+    everyMs: 15_000,
+    key: row => row.group,
+    none: 'There is no group.',
+    sortBy: 'lag',
+    descending: true,
+    columns: [{title: 'Group', field: 'group', wrap: true}, state,
+      {title: 'Members', field: 'members', number: count},
+      {title: 'Lag', field: 'lag', number: count}],
+  },
+  topics: {
+    title: 'Topics',
+    words: ['topic:list'],
+    everyMs: 30_000,
+    key: row => row.topic,
+    none: 'There is no topic.',
+    columns: [{title: 'Topic', field: 'topic', wrap: true},
+      {title: 'Partitions', field: 'partitions', number: count},
+      {title: 'Replicas', field: 'replicationFactor', number: count}],
+  },
+  certificates: {
+    title: 'Certificates',
+    words: ['certificate:list'],
+    everyMs: 60_000,
+    key: row => `${row.listener} ${row.store} ${row.alias}`,
+    none: 'No listener of this node uses TLS.',
+    sortBy: 'leftMs',
+    columns: [{title: 'Listener', field: 'listener', cell: row => [row.listener, h('div.note', `${row.store} store`)]},
+      {title: 'Subject', field: 'subject', wrap: true, cell: row => [row.subject, row.problem && h('p.problem', row.problem)]},
+      {title: 'Ends', field: 'leftMs', cell: certificateEnd},
+      {title: '', cell: row => commandButton('Reload', {title: `Reread the stores of ${row.listener}`, words: ['certificate:reload', row.listener], dryRun: false})}],
+  },
+  disks: {
+    title: 'Disks',
+    words: ['log-dir:list'],
+    everyMs: 30_000,
+    key: row => row.path,
+    none: 'This node has no log directory.',
+    columns: [{title: 'Directory', field: 'path', wrap: true}, state,
+      {title: 'Partitions', field: 'partitions', number: count},
+      {title: 'Logs', field: 'bytes', number: bytes}],
+  },
+};
+
+export default function cluster(view) {
+  const isBroker = session.roles.includes('broker');
+  const nodes = view.command(['node:list'], 10_000);
+  const partitions = isBroker ? view.command(['replica:list'], 30_000) : {};
+  const panelOf = spec => {
+    const source = view.command(spec.words, spec.everyMs);
+    const draw = table(view, spec);
+    return () => panel(spec.title, source, draw);
+  };
+  const rows = isBroker ? [['behind'], ['moving'], ['groups', 'topics'], ['certificates', 'disks']] : [['certificates']];
+  const panels = rows.map(names => names.map(name => panelOf(TABLES[name])));
+  view.show(() => [
+    panel('Nodes', nodes, all => h('div.cards.nodes', all.map(row => node(row, partitions.result)))),
+    panels.map(row => h('div.pair', row.map(draw => draw()))),
+  ]);
+}
+
+function node(row, replicas) {
+  // A partition has a row for each replica that is behind.
+  const partitions = [...new Map(replicas?.map(one => [`${one.topic} ${one.partition}`, one])).values()];
+  const share = (label, isOfNode) => {
+    const own = partitions.filter(isOfNode).length;
+    return h('div.share', h('span', label), h('b', `${count(own)} of ${count(partitions.length)}`), bar(own / partitions.length));
+  };
+  return h('div.version',
+    h('div', h('b', `Node ${row.node}`), ' ', badge(row.state)),
+    h('p.note', [row.roles.join(' and '), row.note].filter(Boolean).join(' · ')),
+    h('p.note', [row.software, row.version].filter(Boolean).join(' '), row.upMs !== null && ` · up ${duration(row.upMs)}`),
+    replicas && row.roles.includes('broker') && [
+      share('leads', one => one.leader === row.node),
+      share('in sync', one => one.isr.includes(row.node)),
+    ]);
+}

@@ -1,0 +1,45 @@
+// The way of a request through a role, and what holds it up.
+
+import {handlerThreads, networkThreads} from '../actions.js';
+import {session} from '../api.js';
+import {CURVES, curves} from '../curves.js';
+import {h, svg} from '../dom.js';
+import {panel} from '../parts.js';
+import {drawRibbons} from '../ribbons.js';
+import {stations} from '../stations.js';
+
+const VERDICTS = {
+  none: ['good', 'Nothing holds requests up'],
+  unknown: ['', 'Too quiet to tell'],
+  handlers: ['bad', 'The handler threads hold requests up'],
+  network: ['bad', 'The network threads hold requests up'],
+  disk: ['bad', 'The disk holds requests up'],
+  clients: ['warn', 'Clients read their responses slowly'],
+};
+
+export default function requests(view, wantedRole) {
+  const role = session.roles.includes(wantedRole) ? wantedRole : session.roles[0];
+  const flow = view.flow(role);
+  const tune = view.command(['tune:show', role], 15_000);
+  const changes = view.command(['change:list', '--local', '--top', '30'], 15_000);
+  const drawCurves = curves(view, [CURVES.requests, CURVES.bytes, CURVES.busy, CURVES.time]);
+  const diagnosis = () => tune.result?.roles[0];
+  const roles = () => session.roles.length > 1 && h('nav.switch', {'aria-label': 'Role'},
+    session.roles.map(one => h('a', {href: '#requests/' + one, 'aria-current': one === role && 'true'}, one)));
+
+  view.show(() => [
+    !tune.denied && verdict(diagnosis(), tune),
+    panel('The way of a request', flow, result =>
+      h('div.picture', svg('svg', {'data-own': true, 'aria-hidden': 'true'}), stations(result, diagnosis()?.bottleneck)), roles()),
+    !flow.denied && panel('The last ten minutes', {result: flow.result}, result => drawCurves(result, changes.result)),
+  ], () => flow.result && drawRibbons(document.querySelector('.picture'), flow.result));
+}
+
+function verdict(diagnosis, tune) {
+  const [tone, headline] = VERDICTS[diagnosis?.bottleneck] ?? ['', 'Looking for the bottleneck…'];
+  const [, command, number] = diagnosis?.advice.match(/(handlers:threads|processors:set) (\d+)/) ?? [];
+  const remedy = command === 'processors:set' ? networkThreads : handlerThreads;
+  return h('section.verdict', {class: tone},
+    h('div', h('h2', headline), h('p', h('code', tune.words.join(' ')), ' ', tune.error ?? diagnosis?.advice)),
+    command && remedy(`${command} ${number}`, number));
+}

@@ -1,0 +1,76 @@
+// The parts that pages are made of.
+
+import {h} from './dom.js';
+import {commandLine, count} from './format.js';
+
+const ROWS = 100;
+const TONES = {
+  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'Stable'],
+  bad: ['broken', 'failed', 'refused', 'fenced', 'unreachable', 'offline', 'under-min-isr', 'expired', 'out'],
+  warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'unknown', 'leaving'],
+  accent: ['trial', 'reassigning'],
+};
+
+export const badge = (text, tone = Object.keys(TONES).find(one => TONES[one].includes(text))) =>
+  h('span.badge', {class: tone}, text);
+
+/** A bar that is filled from 0 to 1. */
+export const bar = (ratio, tone) =>
+  h('span.bar', {class: tone}, h('span', {style: {width: `${Math.min(1, ratio || 0) * 100}%`}}));
+
+export const empty = text => h('p.empty', text);
+
+/** A box with a title and the command that fills it. `draw` gets the result once there is one. */
+export function panel(title, source, draw, ...tools) {
+  const waiting = source.denied ? empty('Your ACLs do not allow this.') : !source.error && empty('Asking the node…');
+  return h('section.panel', {'aria-label': title},
+    h('div.head', h('h2', title), source.words && h('code', commandLine(source.words)), h('div.tools', tools)),
+    h('div', source.error && h('p.problem', {role: 'alert'}, source.error)),
+    h('div', {class: source.error && 'stale'}, source.result ? draw(source.result) : waiting),
+    source.notes?.map(note => h('p.note', note)));
+}
+
+/**
+ * Returns a function that draws rows as a table, and remembers its order. A column has a `title`, the `field` of a row
+ * to show and sort by, and optionally `number` (a format, aligned right) or `cell` (draws it from the row).
+ */
+export function table(view, {columns, key, none, sortBy, descending = false}) {
+  let limit = ROWS;
+  const sort = column => {
+    descending = column.field === sortBy ? !descending : Boolean(column.number);
+    sortBy = column.field;
+    view.redraw();
+  };
+  const more = () => {
+    limit += 5 * ROWS;
+    view.redraw();
+  };
+  const style = column => [column.number && 'number', column.wrap && 'wrap'].filter(Boolean).join(' ');
+  const head = column => h('th',
+    {class: style(column), 'aria-sort': column.field && column.field === sortBy && (descending ? 'descending' : 'ascending')},
+    column.field ? h('button', {onclick: () => sort(column)}, column.title) : column.title);
+  const cell = (column, row) =>
+    h('td', {class: style(column)}, column.cell ? column.cell(row) : (column.number ?? text)(row[column.field]));
+  return rows => {
+    if (!rows.length) return empty(none);
+    const sorted = sortBy ? rows.toSorted((a, b) => (descending ? -1 : 1) * compare(a[sortBy], b[sortBy])) : rows;
+    const shown = sorted.slice(0, limit).map(row => h('tr', {'data-key': key(row)}, columns.map(one => cell(one, row))));
+    return [
+      h('div.scroll', h('table', h('thead', h('tr', columns.map(head))), h('tbody', shown))),
+      rows.length > limit && h('p.note', `${count(limit)} of ${count(rows.length)} rows `, h('button', {onclick: more}, 'Show more')),
+    ];
+  };
+}
+
+const text = value => [value ?? []].flat().join(', ') || '–';
+const collator = new Intl.Collator('en', {numeric: true});
+
+const compare = (a, b) =>
+  typeof (a ?? b) === 'number' ? (a ?? -1) - (b ?? -1) : collator.compare(a ?? '', b ?? '');
+
+/** The keys of a change with their values before and after. */
+export const differences = changes =>
+  h('dl.differences', changes.map(one => [
+    h('dt', one.key),
+    h('dd', one.before !== null && [h('del', one.before), ' → '], h('ins', one.after ?? 'unset')),
+  ]));

@@ -1,0 +1,72 @@
+// The ribbons between the stations. Their width follows the bytes, and the density of their dots the requests.
+
+import {render, svg} from './dom.js';
+import {sum} from './stations.js';
+
+const WIDEST = 34;
+const THINNEST = 1.5;
+
+/** Distances between dots. Each divides the distance that the animation moves them. */
+const GAPS = [120, 60, 40, 30, 20, 15];
+
+/** From 100 B/s to 1 GB/s, each power of ten adds as much. */
+const widthOf = bytesPerS => Math.min(WIDEST, 3 + 4.5 * Math.log10(1 + bytesPerS / 100));
+
+/** Draws into the picture's SVG, between the boxes where the browser has put them: in columns, or on a phone in rows. */
+export function drawRibbons(picture, flow) {
+  const origin = picture.getBoundingClientRect();
+  const boxes = new Map([...picture.querySelectorAll('[data-station]')].map(station => {
+    const {left, top, width, height} = station.getBoundingClientRect();
+    return [station.dataset.station, new DOMRect(left - origin.left, top - origin.top, width, height)];
+  }));
+  const isUpright = boxes.get('handlers').top >= boxes.get('queue').bottom;
+  const all = flow.processors;
+  const bytesIn = sum(all, 'bytesInPerS');
+  const inward = (from, to, processors) => boxes.has(from) && boxes.has(to) && ribbon(
+    `${from} to ${to}`,
+    between(boxes.get(from), boxes.get(to), isUpright),
+    (widthOf(bytesIn) * sum(processors, 'bytesInPerS')) / (bytesIn || 1),
+    sum(processors, 'requestsPerS'));
+  const outward = ribbon('back', back(boxes.get('response'), boxes.get('clients'), origin, isUpright),
+    widthOf(sum(all, 'bytesOutPerS')), sum(all, 'requestsPerS'));
+  outward.classList.add('back');
+  render(picture.querySelector('svg'),
+    flow.listeners.map(({name}) => inward('clients', 'listener ' + name, all.filter(one => one.listener === name))),
+    all.map(one => inward('listener ' + one.listener, 'processor ' + one.id, [one])),
+    all.map(one => inward('processor ' + one.id, 'queue', [one])),
+    inward('queue', 'handlers', all),
+    inward('handlers', 'response', all),
+    outward);
+}
+
+function ribbon(key, path, width, requestsPerS) {
+  const gap = GAPS[Math.min(GAPS.length - 1, Math.floor(Math.log10(1 + requestsPerS)))];
+  return svg('g.ribbon', {'data-key': key},
+    svg('path.band', {d: path, style: {strokeWidth: Math.max(THINNEST, width)}}),
+    requestsPerS > 0 && svg('path.dots', {d: path, 'stroke-dasharray': `0 ${gap}`}));
+}
+
+const middleX = box => box.left + box.width / 2;
+const middleY = box => box.top + box.height / 2;
+
+function between(from, to, isUpright) {
+  if (isUpright) {
+    const y = (from.bottom + to.top) / 2;
+    return `M${middleX(from)},${from.bottom} C${middleX(from)},${y} ${middleX(to)},${y} ${middleX(to)},${to.top}`;
+  }
+  const x = (from.right + to.left) / 2;
+  return `M${from.right},${middleY(from)} C${x},${middleY(from)} ${x},${middleY(to)} ${to.left},${middleY(to)}`;
+}
+
+/** The way back runs along the edge of the picture. */
+function back(from, to, picture, isUpright) {
+  const bend = 24;
+  if (isUpright) {
+    const x = picture.width - WIDEST / 2;
+    return `M${from.right},${middleY(from)} H${x - bend} q${bend},0 ${bend},${-bend}`
+      + ` V${middleY(to) + bend} q0,${-bend} ${-bend},${-bend} H${to.right}`;
+  }
+  const y = picture.height - WIDEST / 2;
+  return `M${middleX(from)},${from.bottom} V${y - bend} q0,${bend} ${-bend},${bend}`
+    + ` H${middleX(to) + bend} q${-bend},0 ${-bend},${-bend} V${to.bottom}`;
+}

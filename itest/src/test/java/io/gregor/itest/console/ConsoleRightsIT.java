@@ -1,0 +1,183 @@
+package io.gregor.itest.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.console.ConsoleClient.Reply;
+import io.gregor.itest.security.SecuredNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Users of the cluster in the console: admin is a super user, alice may describe some things, and bob has no ACL. */
+class ConsoleRightsIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private static SecuredNode node;
+    private static Admin admin;
+    private static ConsoleClient stranger;
+
+    @BeforeAll
+    static void start(@TempDir Path home) throws Exception {
+        stranger = new ConsoleClient(GregorProcess.freePort());
+        node = SecuredNode.startWithAuthorizer(
+                home, "gregor.http.listeners=http://127.0.0.1:" + stranger.port(), "offsets.topic.num.partitions=1");
+        admin = Admin.create(node.clients());
+        admin.createTopics(List.of(
+                        new NewTopic("orders", 1, (short) 1).configs(Map.of("retention.ms", "123456789")),
+                        new NewTopic("salaries", 1, (short) 1)))
+                .all()
+                .get();
+        admin.createAcls(List.of(
+                        aliceDescribes(ResourceType.CLUSTER, Resource.CLUSTER_NAME),
+                        aliceDescribes(ResourceType.TOPIC, "orders"),
+                        aliceDescribes(ResourceType.GROUP, "billing")))
+                .all()
+                .get();
+        OffsetAndMetadata first = new OffsetAndMetadata(0);
+        for (String group : List.of("billing", "payroll")) {
+            admin.alterConsumerGroupOffsets(
+                            group, Map.of(new TopicPartition("orders", 0), first, new TopicPartition("salaries", 0), first))
+                    .all()
+                    .get();
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        node.close();
+    }
+
+    private static AclBinding aliceDescribes(ResourceType type, String name) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:alice", "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
+    }
+
+    private static ConsoleClient as(String user) throws IOException {
+        return stranger.loggedIn(Map.of("user", user, "password", SecuredNode.USERS.get(user)));
+    }
+
+    private static Reply logIn(String user, String password) throws IOException {
+        return stranger.post("/api/session", Map.of("user", user, "password", password));
+    }
+
+    @Test
+    void aUserWithoutAclsIsRefusedEverythingButEmptyTables() throws IOException {
+        ConsoleClient bob = as("bob");
+
+        for (var path : bob.get("/api/openapi.json").json().get("paths").properties()) {
+            Reply reply = bob.send(path.getValue().has("get") ? "GET" : "POST", path.getKey(), "{}");
+            if (path.getKey().matches("/api/(topic|group)/.*")) {
+                assertThat(reply.body()).isEqualTo("{\"result\":[],\"notes\":[]}");
+            } else if (!path.getKey().matches("/api/(status|session|openapi.json)")) {
+                assertThat(reply.status()).as(path.getKey()).isEqualTo(403);
+            }
+        }
+    }
+
+    @Test
+    void rowsAndCellsAreFilteredByAcls() throws IOException {
+        ConsoleClient alice = as("alice");
+
+        assertThat(alice.get("/api/replica/list").column("topic")).containsExactly("orders");
+        assertThat(alice.get("/api/topic/list").body()).contains("orders").doesNotContain("salaries", "123456789");
+        assertThat(alice.get("/api/group/list").body()).contains("billing").doesNotContain("payroll", "salaries");
+        assertThat(alice.get("/api/group/lag").column("topic")).containsExactly("orders");
+        assertThat(alice.get("/api/group/list?arg=topics~sal").status()).isEqualTo(403);
+        assertThat(as("admin").get("/api/topic/list").body()).contains("salaries", "123456789");
+    }
+
+    @Test
+    void describingIsNotChanging() throws IOException {
+        ConsoleClient alice = as("alice");
+
+        assertThat(alice.get("/api/flow").status()).isEqualTo(200);
+        assertThat(alice.get("/api/config/show").status()).isEqualTo(403);
+        assertThat(alice.change("handlers:threads", "6").body())
+                .contains("principal=User:alice", "needs ALTER_CONFIGS on the cluster");
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                        Files.readAllLines(node.process().home().resolve("logs/gregor-audit.log")))
+                .anyMatch(line -> line.matches(".*User:alice.*handlers:threads.*CLUSTER_AUTHORIZATION_FAILED.*")));
+    }
+
+    @Test
+    void theJournalNamesTheUserAndTheConsole() throws IOException {
+        assertThat(as("admin").change("config:set", "max.connections.per.ip=900").status())
+                .isEqualTo(200);
+
+        assertThat(node.process().shell("change:list source=console").output())
+                .contains("User:admin", "max.connections.per.ip");
+    }
+
+    @Test
+    void notEvenASuperUserChoosesCodeOrReadsFiles() throws IOException {
+        ConsoleClient superUser = as("admin");
+
+        for (Reply reply : List.of(
+                superUser.change("plugin:try", "/opt/plugin.jar"),
+                superUser.change("plugin:remove", "com.example.masking"),
+                superUser.change("config:set", "metric.reporters=com.example.Reporter"),
+                superUser.change("config:set", "shop.greeting=${file:/opt/secrets:key}"),
+                superUser.change("listener:set", "SSL", "gregor.authenticator=other"),
+                superUser.change("listener:add", "X", "127.0.0.1:0", "--set=principal.builder.class=a.B"))) {
+            assertThat(reply.status()).isEqualTo(403);
+            assertThat(reply.body()).contains("the node's own user");
+        }
+    }
+
+    @Test
+    void aScramUserLogsInUntilThePasswordChanges() throws Exception {
+        setPassword("carol", "first-secret");
+        ConsoleClient carol = stranger.loggedIn(Map.of("user", "carol", "password", "first-secret"));
+        assertThat(carol.get("/api/session").json().get("user").asText()).isEqualTo("User:carol");
+
+        setPassword("carol", "second-secret");
+
+        await().atMost(LIMIT).until(() -> carol.get("/api/session").status() == 401);
+    }
+
+    /** Returns when the node has applied the change: it waits for an ACL that follows it in the metadata log. */
+    private static void setPassword(String user, String password) throws Exception {
+        ScramCredentialInfo info = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, info, password)))
+                .all()
+                .get();
+        admin.createAcls(List.of(aliceDescribes(ResourceType.TOPIC, password)))
+                .all()
+                .get();
+    }
+
+    @Test
+    void guessingIsLimitedAndTellsNothingAboutNames() throws IOException {
+        assertThat(logIn("bob", "wrong").body()).isEqualTo(logIn("nobody", "wrong").body());
+
+        await().atMost(LIMIT).until(() -> logIn("nobody", "wrong").status() == 429);
+
+        assertThat(logIn("alice", "alice-secret").status()).isEqualTo(200);
+    }
+}
