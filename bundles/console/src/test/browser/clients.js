@@ -4,6 +4,7 @@ import {once} from 'node:events';
 import {connect} from 'node:net';
 
 const API_VERSIONS = 18;
+const ECHO = 10_000;
 const SOFTWARE = [['apache-kafka-java', '4.4.0'], ['apache-kafka-java', '4.4.0'], ['librdkafka', '2.12.1'], ['kafkajs', '2.2.4']];
 
 function frame(apiKey, version, ...body) {
@@ -41,6 +42,11 @@ export class Clients {
         if (socket.writable) socket.write(socket.hello);
       }
     }, 50).unref();
+  }
+
+  /** Sends one request of the plugin example-echo on each connection. */
+  echo() {
+    this.sockets.filter(socket => socket.writable).forEach(socket => socket.write(frame(ECHO, 0, NO_TAGS, Buffer.from('hello'))));
   }
 
   close() {

@@ -44,7 +44,7 @@ export function curves(view, kinds) {
           svg('svg', {viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true'},
             fields.map((field, i) => line(points, one => one[field] / top, shareOf, i))),
           h('span.top', kind.show(top)),
-          marks.map(one => mark(one, shareOf(one.timeMs))),
+          marks.toReversed().map(one => mark(one, shareOf(one.timeMs))),
           pointed !== undefined && h('span.pointer', {style: {left: `${pointed * 100}%`}})),
         h('div.axis', h('span', format.clock(toMs - spanMs)), h('span', format.clock(picked.toMs))));
     }));

@@ -10,6 +10,9 @@ const LANE_GAP = 12;
 
 export const connectionsPerDot = processors => Math.max(1, Math.ceil(sum(processors, 'connections') / MOST_DOTS));
 
+const ofUsedListeners = processors =>
+  [...Map.groupBy(processors, one => one.listener).values()].filter(own => sum(own, 'connections') > 0).flat();
+
 /** Returns a function that draws into an SVG element. It remembers which dots each thread has. */
 export function lanes() {
   let dotsOf = new Map();
@@ -37,7 +40,7 @@ export function lanes() {
     const labels = [];
     const circles = [];
     let top = 0;
-    for (const one of processors.toSorted((a, b) => a.listener.localeCompare(b.listener))) {
+    for (const one of ofUsedListeners(processors)) {
       const dots = dotsOf.get(one.id);
       const y = top + STEP;
       labels.push(

@@ -5,7 +5,7 @@ import {commandLine, count} from './format.js';
 
 const ROWS = 100;
 const TONES = {
-  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'Stable'],
+  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'in', 'Stable'],
   bad: ['broken', 'failed', 'refused', 'fenced', 'unreachable', 'offline', 'under-min-isr', 'expired', 'out'],
   warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'unknown', 'leaving'],
   accent: ['trial', 'reassigning'],
@@ -72,5 +72,5 @@ const compare = (a, b) =>
 export const differences = changes =>
   h('dl.differences', changes.map(one => [
     h('dt', one.key),
-    h('dd', one.before !== null && [h('del', one.before), ' → '], h('ins', one.after ?? 'unset')),
+    h('dd', one.before === null ? h('span.note', 'unset') : h('del', one.before), ' → ', h('ins', one.after ?? 'unset')),
   ]));

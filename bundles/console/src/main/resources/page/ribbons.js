@@ -7,7 +7,7 @@ const WIDEST = 34;
 const THINNEST = 1.5;
 
 /** Distances between dots. Each divides the distance that the animation moves them. */
-const GAPS = [120, 60, 40, 30, 20, 15];
+const GAPS = [60, 40, 30, 20, 15, 12];
 
 /** From 100 B/s to 1 GB/s, each power of ten adds as much. */
 const widthOf = bytesPerS => Math.min(WIDEST, 3 + 4.5 * Math.log10(1 + bytesPerS / 100));
@@ -15,29 +15,39 @@ const widthOf = bytesPerS => Math.min(WIDEST, 3 + 4.5 * Math.log10(1 + bytesPerS
 /** Draws into the picture's SVG, between the boxes where the browser has put them: in columns, or on a phone in rows. */
 export function drawRibbons(picture, flow) {
   const origin = picture.getBoundingClientRect();
-  const boxes = new Map([...picture.querySelectorAll('[data-station]')].map(station => {
-    const {left, top, width, height} = station.getBoundingClientRect();
-    return [station.dataset.station, new DOMRect(left - origin.left, top - origin.top, width, height)];
-  }));
+  const boxOf = element => {
+    const {left, top, width, height} = element.getBoundingClientRect();
+    return new DOMRect(left - origin.left, top - origin.top, width, height);
+  };
+  const boxes = new Map([...picture.querySelectorAll('[data-station]')].map(one => [one.dataset.station, boxOf(one)]));
   const isUpright = boxes.get('handlers').top >= boxes.get('queue').bottom;
   const all = flow.processors;
   const bytesIn = sum(all, 'bytesInPerS');
-  const inward = (from, to, processors) => boxes.has(from) && boxes.has(to) && ribbon(
-    `${from} to ${to}`,
-    between(boxes.get(from), boxes.get(to), isUpright),
-    (widthOf(bytesIn) * sum(processors, 'bytesInPerS')) / (bytesIn || 1),
-    sum(processors, 'requestsPerS'));
+  const inward = (key, from, to, processors) => from && to && ribbon(key, between(from, to, isUpright),
+    (widthOf(bytesIn) * sum(processors, 'bytesInPerS')) / (bytesIn || 1), sum(processors, 'requestsPerS'));
   const outward = ribbon('back', back(boxes.get('response'), boxes.get('clients'), origin, isUpright),
     widthOf(sum(all, 'bytesOutPerS')), sum(all, 'requestsPerS'));
   outward.classList.add('back');
-  render(picture.querySelector('svg'),
-    flow.listeners.map(({name}) => inward('clients', 'listener ' + name, all.filter(one => one.listener === name))),
-    all.map(one => inward('listener ' + one.listener, 'processor ' + one.id, [one])),
-    all.map(one => inward('processor ' + one.id, 'queue', [one])),
-    inward('queue', 'handlers', all),
-    inward('handlers', 'response', all),
-    outward);
+  const rows = [...picture.querySelectorAll('.boxes')].map(boxOf);
+  render(picture.querySelector('svg'), outward, isUpright
+    ? rows.slice(1).map((row, i) => inward('row ' + i, rows[i], row, all))
+    : links(all).map(([from, to, processors]) => inward(`${from} to ${to}`, boxes.get(from), boxes.get(to), processors)));
 }
+
+/** The pairs of stations that requests may pass, each with the processors whose traffic does. */
+const links = all => [
+  ...[...Map.groupBy(all, one => one.listener)].flatMap(([name, own]) => [
+    ['clients', 'listener ' + name, own],
+    ['listener ' + name, 'unused ' + name, own],
+    ['unused ' + name, 'queue', own],
+  ]),
+  ...all.flatMap(one => [
+    ['listener ' + one.listener, 'processor ' + one.id, [one]],
+    ['processor ' + one.id, 'queue', [one]],
+  ]),
+  ['queue', 'handlers', all],
+  ['handlers', 'response', all],
+];
 
 function ribbon(key, path, width, requestsPerS) {
   const gap = GAPS[Math.min(GAPS.length - 1, Math.floor(Math.log10(1 + requestsPerS)))];

@@ -12,8 +12,11 @@ const HELD_UP = {handlers: ['queue', 'handlers'], disk: ['handlers'], network: [
 
 export const sum = (rows, field) => rows.reduce((total, row) => total + row[field], 0);
 
-export function stations(flow, bottleneck) {
+/** `used` collects the listeners that have had a client. The threads of any other share one box. */
+export function stations(flow, bottleneck, used) {
   const now = flow.points.at(-1) ?? {};
+  // A listener that moves is there twice, until its old address has drained.
+  const listeners = [...new Map(flow.listeners.map(one => [one.name, one])).values()];
   const minute = flow.lastMinute;
   const hot = name => HELD_UP[bottleneck]?.includes(name) && 'hot';
   const column = (title, ...boxes) => h('div.column', h('h3', title), h('div.boxes', boxes));
@@ -28,7 +31,7 @@ export function stations(flow, bottleneck) {
       h('b.name', one.name),
       one.state !== 'open' && badge(one.state),
       figure(`:${one.port}`, rate(sum(own, 'requestsPerS'))),
-      figure('connections', count(one.connections)));
+      figure('connections', count(sum(own, 'connections'))));
   };
   const processor = one => h('div.station.thread', {
     'data-station': 'processor ' + one.id,
@@ -37,23 +40,31 @@ export function stations(flow, bottleneck) {
     title: `${one.listener}: ${plural(one.connections, 'connection')}, ${rate(one.requestsPerS)}, ${plural(one.queued, 'response')} to send`,
   }, figure(`#${one.id}`, percent(one.busyRatio)), busy(one.busyRatio));
 
+  const threads = ({name}) => {
+    const own = flow.processors.filter(one => one.listener === name);
+    if (sum(own, 'connections') + sum(own, 'requestsPerS') > 0) used.add(name);
+    return used.has(name)
+      ? own.map(processor)
+      : h('div.station.unused', {'data-station': 'unused ' + name, title: name}, `${own.length} unused`);
+  };
+
   return [
     column('Clients', box('clients',
       big(rate(now.requestsPerS), 'requests'),
       figure('connections', count(now.connections)),
-      figure('send', byteRate(now.bytesInPerS)))),
-    column('Listeners', flow.listeners.map(listener)),
-    column('Network threads', flow.processors.toSorted((a, b) => place(flow, a) - place(flow, b)).map(processor)),
+      figure('sending', byteRate(now.bytesInPerS)))),
+    column('Listeners', listeners.map(listener)),
+    column('Network threads', listeners.map(threads)),
     column('Queue', box('queue',
       big(count(minute.queueSize), `of ${count(minute.queueCapacity)}`),
       busy(minute.queueSize / minute.queueCapacity),
-      figure('wait', ms(now.queueMs)),
+      figure('mean wait', ms(now.queueMs)),
       figure('p99', ms(minute.queueTimeP99Ms)))),
     column('Handlers', box('handlers',
       big(percent(now.handlerBusyRatio), 'busy'),
       busy(now.handlerBusyRatio),
       figure('threads', count(flow.handlerThreads)),
-      figure('work', ms(now.localMs)),
+      figure('mean time', ms(now.localMs)),
       figure('p99', ms(minute.localTimeP99Ms)))),
     column('Response', box('response',
       big(byteRate(now.bytesOutPerS), ''),
@@ -64,5 +75,3 @@ export function stations(flow, bottleneck) {
       figure('send p99', ms(minute.responseSendTimeP99Ms)))),
   ];
 }
-
-const place = (flow, processor) => flow.listeners.findIndex(listener => listener.name === processor.listener);

@@ -7,6 +7,7 @@ import {byteRate, bytes, count, duration, time} from '../format.js';
 import {badge, bar, panel, table} from '../parts.js';
 
 const SOON_MS = 30 * 864e5;
+const FULL = 0.9;
 const TOP = ['--top', '200'];
 
 const partition = {title: 'Partition', field: 'topic', cell: row => `${row.topic}-${row.partition}`};
@@ -16,6 +17,11 @@ const why = {title: 'Why', field: 'cause', wrap: true, cell: row => row.cause &&
 function certificateEnd({leftMs, untilMs}) {
   const left = leftMs < 0 ? badge('expired') : badge(`in ${duration(leftMs)}`, leftMs < SOON_MS ? 'warn' : 'good');
   return h('span', {title: time(untilMs)}, left);
+}
+
+function free({usableBytes, totalBytes}) {
+  const used = 1 - usableBytes / totalBytes;
+  return totalBytes ? h('div', {title: `of ${bytes(totalBytes)}`}, bytes(usableBytes), bar(used, used > FULL && 'bad')) : '–';
 }
 
 const TABLES = {
@@ -53,7 +59,7 @@ const TABLES = {
     none: 'There is no group.',
     sortBy: 'lag',
     descending: true,
-    columns: [{title: 'Group', field: 'group', wrap: true}, state,
+    columns: [{title: 'Group', field: 'group', wrap: true, cell: row => [row.group, h('div.note', row.topics.join(', '))]}, state,
       {title: 'Members', field: 'members', number: count},
       {title: 'Lag', field: 'lag', number: count}],
   },
@@ -65,7 +71,8 @@ const TABLES = {
     none: 'There is no topic.',
     columns: [{title: 'Topic', field: 'topic', wrap: true},
       {title: 'Partitions', field: 'partitions', number: count},
-      {title: 'Replicas', field: 'replicationFactor', number: count}],
+      {title: 'Replicas', field: 'replicationFactor', number: count},
+      {title: 'Records', field: 'records', number: count}],
   },
   certificates: {
     title: 'Certificates',
@@ -87,7 +94,8 @@ const TABLES = {
     none: 'This node has no log directory.',
     columns: [{title: 'Directory', field: 'path', wrap: true}, state,
       {title: 'Partitions', field: 'partitions', number: count},
-      {title: 'Logs', field: 'bytes', number: bytes}],
+      {title: 'Logs', field: 'bytes', number: bytes},
+      {title: 'Free', field: 'usableBytes', cell: free}],
   },
 };
 
@@ -111,16 +119,16 @@ export default function cluster(view) {
 function node(row, replicas) {
   // A partition has a row for each replica that is behind.
   const partitions = [...new Map(replicas?.map(one => [`${one.topic} ${one.partition}`, one])).values()];
-  const share = (label, isOfNode) => {
-    const own = partitions.filter(isOfNode).length;
-    return h('div.share', h('span', label), h('b', `${count(own)} of ${count(partitions.length)}`), bar(own / partitions.length));
+  const share = (label, all, fits) => {
+    const part = all.filter(fits).length;
+    return h('div.share', h('span', label), h('b', `${count(part)} of ${count(all.length)}`), bar(part / all.length));
   };
   return h('div.version',
     h('div', h('b', `Node ${row.node}`), ' ', badge(row.state)),
     h('p.note', [row.roles.join(' and '), row.note].filter(Boolean).join(' · ')),
     h('p.note', [row.software, row.version].filter(Boolean).join(' '), row.upMs !== null && ` · up ${duration(row.upMs)}`),
     replicas && row.roles.includes('broker') && [
-      share('leads', one => one.leader === row.node),
-      share('in sync', one => one.isr.includes(row.node)),
+      share('partitions led', partitions, one => one.leader === row.node),
+      share('replicas in sync', partitions.filter(one => one.replicas.includes(row.node)), one => one.isr.includes(row.node)),
     ]);
 }

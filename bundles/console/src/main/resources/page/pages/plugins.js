@@ -12,9 +12,12 @@ const tryJar = () => commandButton('Try a jar', {
   fields: [
     {name: 'file', label: 'File on the node', example: '/opt/new/masking-1.1.0.jar'},
     {name: 'share', label: 'Share', value: '10%'},
+    {name: 'errors', label: 'Error limit', value: '1%'},
+    {name: 'latency', label: 'Latency limit', value: '2x'},
     {name: 'time', label: 'Keep after', example: 'such as 10m; else you decide', optional: true},
   ],
-  words: ({file, share, time}) => ['plugin:try', file, '--share', share, ...(time ? ['--for', time] : [])],
+  words: ({file, share, errors, latency, time}) =>
+    ['plugin:try', file, '--share', share, '--max-errors', errors, '--max-latency', latency, ...(time ? ['--for', time] : [])],
   dryRun: false,
 });
 
@@ -27,7 +30,7 @@ const keep = ({name}) => commandButton('Keep', {
 
 const remove = (label, name) => commandButton(label, {title: `${label}: ${name}`, words: ['plugin:remove', name], dryRun: false, danger: true});
 
-const reset = row => row.state === 'out' && commandButton('Enable', {
+const reset = row => row.state.toLowerCase() === 'out' && commandButton('Enable', {
   title: `Enable ${row.filter}`,
   words: ['filter:reset', row.filter],
   dryRun: false,
@@ -43,7 +46,7 @@ export default function plugins(view) {
       {title: 'Filter', field: 'filter', wrap: true},
       {title: 'Role', field: 'role'},
       {title: 'Plugin', field: 'bundle', wrap: true},
-      {title: 'State', field: 'state', cell: row => badge(row.state)},
+      {title: 'State', field: 'state', cell: row => badge(row.state.toLowerCase())},
       {title: 'Calls', field: 'calls', number: count},
       {title: 'Faults', field: 'faults', number: count},
       {title: '', cell: reset},

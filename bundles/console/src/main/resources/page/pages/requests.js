@@ -23,6 +23,7 @@ export default function requests(view, wantedRole) {
   const tune = view.command(['tune:show', role], 15_000);
   const changes = view.command(['change:list', '--local', '--top', '30'], 15_000);
   const drawCurves = curves(view, [CURVES.requests, CURVES.bytes, CURVES.busy, CURVES.time]);
+  const used = new Set();
   const diagnosis = () => tune.result?.roles[0];
   const roles = () => session.roles.length > 1 && h('nav.switch', {'aria-label': 'Role'},
     session.roles.map(one => h('a', {href: '#requests/' + one, 'aria-current': one === role && 'true'}, one)));
@@ -30,7 +31,7 @@ export default function requests(view, wantedRole) {
   view.show(() => [
     !tune.denied && verdict(diagnosis(), tune),
     panel('The way of a request', flow, result =>
-      h('div.picture', svg('svg', {'data-own': true, 'aria-hidden': 'true'}), stations(result, diagnosis()?.bottleneck)), roles()),
+      h('div.picture', svg('svg', {'data-own': true, 'aria-hidden': 'true'}), stations(result, diagnosis()?.bottleneck, used)), roles()),
     !flow.denied && panel('The last ten minutes', {result: flow.result}, result => drawCurves(result, changes.result)),
   ], () => flow.result && drawRibbons(document.querySelector('.picture'), flow.result));
 }

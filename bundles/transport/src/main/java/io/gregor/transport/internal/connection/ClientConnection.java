@@ -362,8 +362,8 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
                 lastApiKey,
                 traffic.bytesIn(),
                 traffic.bytesOut(),
-                (nowNs - acceptedNs) / NS_PER_MS,
-                (nowNs - traffic.lastActiveNs()) / NS_PER_MS);
+                Math.max(0, nowNs - acceptedNs) / NS_PER_MS,
+                Math.max(0, nowNs - traffic.lastActiveNs()) / NS_PER_MS);
     }
 
     @Override
