@@ -4,7 +4,10 @@ import io.gregor.internal.storage.LogDirectories;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.internal.storage.DirectoryRow;
+import java.io.File;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,12 @@ public final class LogDirCommands {
                         row.state(),
                         row.partitions(),
                         row.bytes(),
-                        row.futures()));
+                        row.futures()).with("usableBytes", space(row, File::getUsableSpace)).with("totalBytes", space(row, File::getTotalSpace)));
         return table.matching(filters);
+    }
+
+    /** A failed disk is not asked, because it may hang. */
+    private static @Nullable Long space(DirectoryRow row, ToLongFunction<File> measure) {
+        return row.state().equals("failed") ? null : measure.applyAsLong(new File(row.path()));
     }
 }
