@@ -221,7 +221,7 @@ test('the cluster shows its node, a group with lag and a script as its name, and
 
   await goTo('Cluster');
   await sees(panel('Nodes'), 'Node 1');
-  await sees(panel('Replicas behind'), 'Every replica is in sync.');
+  await sees(panel('Replicas behind'), 'No replica has fallen behind.');
   await sees(panel('Groups').getByRole('row').filter({hasText: SCRIPT}), /^3$/);
   await sees(panel('Topics'), 'orders');
   await sees(panel('Certificates'), 'in 11 d');

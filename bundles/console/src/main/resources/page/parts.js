@@ -50,7 +50,7 @@ export function table(view, {columns, key, none, sortBy, descending = false}) {
     {class: style(column), 'aria-sort': column.field && column.field === sortBy && (descending ? 'descending' : 'ascending')},
     column.field ? h('button', {onclick: () => sort(column)}, column.title) : column.title);
   const cell = (column, row) =>
-    h('td', {class: style(column)}, column.cell ? column.cell(row) : (column.number ?? text)(row[column.field]));
+    h('td', {class: style(column), 'data-title': column.title}, column.cell ? column.cell(row) : (column.number ?? text)(row[column.field]));
   return rows => {
     if (!rows.length) return empty(none);
     const sorted = sortBy ? rows.toSorted((a, b) => (descending ? -1 : 1) * compare(a[sortBy], b[sortBy])) : rows;

@@ -12,12 +12,15 @@ const TOP = ['--top', '200'];
 
 const partition = {title: 'Partition', field: 'topic', cell: row => `${row.topic}-${row.partition}`};
 const state = {title: 'State', field: 'state', cell: row => badge(row.state)};
-const why = {title: 'Why', field: 'cause', wrap: true, cell: row => row.cause && [h('b', row.cause), ' ', row.why, h('div.note', row.remedy)]};
+const why = {title: 'Why', field: 'cause', wrap: true, cell: row => row.cause && [h('b', row.cause), ': ', row.why, h('div.note', row.remedy)]};
 
 function certificateEnd({leftMs, untilMs}) {
   const left = leftMs < 0 ? badge('expired') : badge(`in ${duration(leftMs)}`, leftMs < SOON_MS ? 'warn' : 'good');
   return h('span', {title: time(untilMs)}, left);
 }
+
+const progress = ({progressPercent}) =>
+  progressPercent === null ? '–' : h('div.progress', `${progressPercent} %`, bar(progressPercent / 100));
 
 function free({usableBytes, totalBytes}) {
   const used = 1 - usableBytes / totalBytes;
@@ -30,7 +33,7 @@ const TABLES = {
     words: ['replica:list', '--problems', ...TOP],
     everyMs: 10_000,
     key: row => `${row.topic} ${row.partition} ${row.out}`,
-    none: 'Every replica is in sync.',
+    none: 'No replica has fallen behind.',
     columns: [partition, state,
       {title: 'Leader', field: 'leader', number: count},
       {title: 'Behind', field: 'out', number: count},
@@ -46,7 +49,7 @@ const TABLES = {
     columns: [partition,
       {title: 'Replicas', cell: row => `${row.from.join(', ')} → ${row.to.join(', ')}`},
       {title: 'Copy on', field: 'broker', number: count},
-      {title: 'Progress', field: 'progressPercent', cell: row => h('div.progress', bar(row.progressPercent / 100), `${count(row.progressPercent)} %`)},
+      {title: 'Progress', field: 'progressPercent', cell: progress},
       {title: 'Size', field: 'sizeBytes', number: bytes},
       {title: 'Rate', field: 'bytesPerSecond', number: byteRate},
       {title: 'Left', field: 'leftMs', number: duration}, why],

@@ -41,6 +41,6 @@ function verdict(diagnosis, tune) {
   const [, command, number] = diagnosis?.advice.match(/(handlers:threads|processors:set) (\d+)/) ?? [];
   const remedy = command === 'processors:set' ? networkThreads : handlerThreads;
   return h('section.verdict', {class: tone},
-    h('div', h('h2', headline), h('p', h('code', tune.words.join(' ')), ' ', tune.error ?? diagnosis?.advice)),
+    h('div', h('div.head', h('h2', headline), h('code', tune.words.join(' '))), h('p', tune.error ?? diagnosis?.advice)),
     command && remedy(`${command} ${number}`, number));
 }

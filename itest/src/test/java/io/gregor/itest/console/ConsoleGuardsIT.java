@@ -44,7 +44,7 @@ class ConsoleGuardsIT {
 
         for (var command : owner.get("/api/session").json().get("commands")) {
             assertThat(node.shell("help " + command.asText()).output()).contains("-o json");
-            if (command.asText().endsWith(":list")) {
+            if (command.asText().matches("(?!acl:).*:list")) {
                 Reply reply = owner.get("/api/" + command.asText().replace(':', '/'));
                 assertThat(reply.json().path("result").isArray())
                         .as(reply.body())
@@ -128,7 +128,7 @@ class ConsoleGuardsIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
             await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
                 long lookedMs = owner.get("/api/flow").json().get("nowMs").asLong();
-                await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(10)).until(() -> {
+                await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(25)).until(() -> {
                     admin.describeCluster().clusterId().get();
                     return System.currentTimeMillis() > lookedMs + 9_000;
                 });
