@@ -1,10 +1,10 @@
 package io.gregor.shell;
 
+import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Table;
-import io.gregor.internal.storage.DirectoryRow;
 import java.io.File;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -35,14 +35,15 @@ public final class LogDirCommands {
                     "no log directories: this node has no broker that is ready, see node:show");
         }
         Table table = new Table("PATH", "ID", "STATE", "PARTITIONS", "BYTES", "MOVING-IN");
-        present.rows()
-                .forEach(row -> table.add(
+        present.rows().forEach(row -> table.add(
                         row.path(),
                         row.id().map(Uuid::toString).orElse(null),
                         row.state(),
                         row.partitions(),
                         row.bytes(),
-                        row.futures()).with("usableBytes", space(row, File::getUsableSpace)).with("totalBytes", space(row, File::getTotalSpace)));
+                        row.futures())
+                .with("usableBytes", space(row, File::getUsableSpace))
+                .with("totalBytes", space(row, File::getTotalSpace)));
         return table.matching(filters);
     }
 
