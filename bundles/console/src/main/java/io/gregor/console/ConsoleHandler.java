@@ -5,7 +5,6 @@ import com.sun.net.httpserver.HttpHandler;
 import io.gregor.console.internal.web.Backend;
 import io.gregor.console.internal.web.Routes;
 import io.gregor.internal.http.HttpListeners;
-import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.shell.Commands;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(property = {HttpListeners.PATH + "=" + Routes.PAGE, HttpListeners.PATH + "=" + Routes.API})
 public final class ConsoleHandler implements HttpHandler {
     private final AtomicReference<@Nullable Routes> routes = new AtomicReference<>();
-    private final NodeConfig config;
     private final Readiness readiness;
     private final NodeGate gate;
     private final FlowRecorder flows;
@@ -34,11 +32,10 @@ public final class ConsoleHandler implements HttpHandler {
     /** Called by Declarative Services. */
     @Activate
     public ConsoleHandler(
-            @Reference NodeConfig config,
+            
             @Reference Readiness readiness,
             @Reference NodeGate gate,
             @Reference FlowRecorder flows) {
-        this.config = config;
         this.readiness = readiness;
         this.gate = gate;
         this.flows = flows;
@@ -51,6 +48,6 @@ public final class ConsoleHandler implements HttpHandler {
     }
 
     private Routes build() {
-        return new Routes(new Backend(config, readiness, gate, flows::flow, () -> Optional.ofNullable(commands)));
+        return new Routes(new Backend(gate::config, readiness, gate, flows::flow, () -> Optional.ofNullable(commands)));
     }
 }

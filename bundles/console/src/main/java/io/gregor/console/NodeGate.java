@@ -77,8 +77,8 @@ public final class NodeGate implements Gate {
         return new Rights(user, address, authorization);
     }
 
-
-    private NodeConfig config() {
+    /** The settings in effect. */
+    NodeConfig config() {
         LiveConfig present = live;
         return present == null ? fixed : present.current();
     }

@@ -128,10 +128,12 @@ class ConsoleGuardsIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
             await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
                 long lookedMs = owner.get("/api/flow").json().get("nowMs").asLong();
-                await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(25)).until(() -> {
-                    admin.describeCluster().clusterId().get();
-                    return System.currentTimeMillis() > lookedMs + 9_000;
-                });
+                await().atMost(Duration.ofMinutes(1))
+                        .pollInterval(Duration.ofMillis(25))
+                        .until(() -> {
+                            admin.describeCluster().clusterId().get();
+                            return System.currentTimeMillis() > lookedMs + 9_000;
+                        });
 
                 var points = owner.get("/api/flow?afterMs=" + lookedMs).json().get("points");
 

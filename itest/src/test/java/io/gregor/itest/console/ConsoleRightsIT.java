@@ -60,7 +60,8 @@ class ConsoleRightsIT {
         OffsetAndMetadata first = new OffsetAndMetadata(0);
         for (String group : List.of("billing", "payroll")) {
             admin.alterConsumerGroupOffsets(
-                            group, Map.of(new TopicPartition("orders", 0), first, new TopicPartition("salaries", 0), first))
+                            group,
+                            Map.of(new TopicPartition("orders", 0), first, new TopicPartition("salaries", 0), first))
                     .all()
                     .get();
         }
@@ -127,7 +128,9 @@ class ConsoleRightsIT {
 
     @Test
     void theJournalNamesTheUserAndTheConsole() throws IOException {
-        assertThat(as("admin").change("config:set", "max.connections.per.ip=900").status())
+        assertThat(as("admin")
+                        .change("config:set", "max.connections.per.ip=900")
+                        .status())
                 .isEqualTo(200);
 
         assertThat(node.process().shell("change:list source=console").output())
@@ -174,7 +177,8 @@ class ConsoleRightsIT {
 
     @Test
     void guessingIsLimitedAndTellsNothingAboutNames() throws IOException {
-        assertThat(logIn("bob", "wrong").body()).isEqualTo(logIn("nobody", "wrong").body());
+        assertThat(logIn("bob", "wrong").body())
+                .isEqualTo(logIn("nobody", "wrong").body());
 
         await().atMost(LIMIT).until(() -> logIn("nobody", "wrong").status() == 429);
 

@@ -14,7 +14,9 @@ final class Audit {
 
     static void write(Call call, String who, String action, Errors result) {
         ObjectNode line = Call.JSON.createObjectNode();
-        line.put("principal", who.substring(0, Math.min(NAME_LIMIT, who.length())).replaceAll("[^ -~]", "?"));
+        line.put(
+                "principal",
+                who.substring(0, Math.min(NAME_LIMIT, who.length())).replaceAll("[^ -~]", "?"));
         line.put("client", call.address().getHostAddress());
         line.put("listener", CommandCalls.SOURCE);
         line.put("api", action);

@@ -12,11 +12,12 @@ import java.util.function.Supplier;
 /**
  * The node, as the routes see it. Immutable.
  *
+ * @param config the settings in effect
  * @param flows the flow of a role, with the points after a time
  * @param commands empty while the shell's bundle does not run
  */
 public record Backend(
-        NodeConfig config,
+        Supplier<NodeConfig> config,
         Readiness readiness,
         Gate gate,
         BiFunction<String, Long, Optional<Flow>> flows,

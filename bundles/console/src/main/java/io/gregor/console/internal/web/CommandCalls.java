@@ -102,7 +102,8 @@ final class CommandCalls {
     }
 
     private static Reply all(Commands.Result result) {
-        return new Reply(new RawValue(result.output().strip()), result.errors().lines().toList());
+        return new Reply(
+                new RawValue(result.output().strip()), result.errors().lines().toList());
     }
 
     /** The notes of a table may name any topic, so only a user who sees all gets them. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -27,10 +28,10 @@ final class Logins {
 
     private final LoginAttempts attempts = new LoginAttempts(System::nanoTime);
     private final Gate gate;
-    private final NodeConfig config;
-    private final Guards guards;
+    private final Supplier<NodeConfig> config;
+    private final Supplier<Guards> guards;
 
-    Logins(Backend backend, Guards guards) {
+    Logins(Backend backend, Supplier<Guards> guards) {
         this.gate = backend.gate();
         this.config = backend.config();
         this.guards = guards;
@@ -38,7 +39,7 @@ final class Logins {
 
     /** Exchanges a token, or a name and a password, for the key of a session. */
     Object begin(Call call) throws IOException {
-        guards.checkTakesSecrets(call.isPrivate());
+        guards.get().checkTakesSecrets(call.isPrivate());
         JsonNode body = call.body();
         User user = body.has("token") ? byToken(text(body, "token")) : byPassword(call, body);
         Audit.write(call, user.who(), "login", Errors.NONE);
@@ -58,7 +59,7 @@ final class Logins {
 
     /** Returns the rights of the call's user, and refuses a call without one. */
     Rights rights(Call call) {
-        guards.checkTakesSecrets(call.isPrivate());
+        guards.get().checkTakesSecrets(call.isPrivate());
         Optional<User> user = gate.sessions().find(call.sessionKey());
         if (user.isEmpty()) {
             call.setHeader("WWW-Authenticate", "Bearer");
@@ -109,8 +110,8 @@ final class Logins {
                 .filter(need -> rights.has(need, false))
                 .toList();
         ObjectNode session = Call.JSON.createObjectNode();
-        session.put("user", rights.user().who()).put("nodeId", config.nodeId());
-        config.roles().stream().sorted().map(Role::property).forEach(session.putArray("roles")::add);
+        session.put("user", rights.user().who()).put("nodeId", config.get().nodeId());
+        config.get().roles().stream().sorted().map(Role::property).forEach(session.putArray("roles")::add);
         ArrayNode commands = session.putArray("commands");
         AllowedCommand.ALL.stream()
                 .filter(command -> held.contains(command.need()))

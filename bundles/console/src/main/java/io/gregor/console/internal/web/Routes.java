@@ -8,11 +8,12 @@ import io.gregor.internal.node.Readiness;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Passes a request through the guards to its route. Shared: any thread. */
+/** Passes a request through the guards to its route. The guards follow the settings in effect. Shared: any thread. */
 public final class Routes {
     /** The path of the page and its files. */
     public static final String PAGE = "/console";
@@ -21,7 +22,7 @@ public final class Routes {
     public static final String API = "/api";
 
     private final Backend backend;
-    private final Guards guards;
+    private final Supplier<Guards> guards;
     private final Logins logins;
     private final Map<Route, Responder> responders = new LinkedHashMap<>();
 
@@ -33,10 +34,10 @@ public final class Routes {
 
     /** Serves a node. */
     public Routes(Backend backend) {
-        this(backend, Guards.of(backend.config()));
+        this(backend, () -> Guards.of(backend.config().get()));
     }
 
-    Routes(Backend backend, Guards guards) {
+    Routes(Backend backend, Supplier<Guards> guards) {
         this.backend = backend;
         this.guards = guards;
         this.logins = new Logins(backend, guards);
@@ -71,7 +72,7 @@ public final class Routes {
         Call call = new Call(exchange);
         Guards.protect(call);
         try {
-            guards.checkHost(call.header("Host").orElse(""));
+            guards.get().checkHost(call.header("Host").orElse(""));
             if (call.path().startsWith(PAGE)) {
                 PageFiles.send(call);
             } else {
@@ -101,9 +102,12 @@ public final class Routes {
 
     private Object status(Call call) {
         Readiness.State state = backend.readiness().state();
-        boolean takesSecrets = guards.takesSecrets(call.isPrivate());
+        boolean takesSecrets = guards.get().takesSecrets(call.isPrivate());
         return new Status(
-                state.isReady(), state.text(), takesSecrets, takesSecrets && backend.gate().takesPasswords());
+                state.isReady(),
+                state.text(),
+                takesSecrets,
+                takesSecrets && backend.gate().takesPasswords());
     }
 
     /** All that a stranger learns. */

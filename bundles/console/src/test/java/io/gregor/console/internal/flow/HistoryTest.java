@@ -52,7 +52,11 @@ class HistoryTest {
             history.add(reading(timeMs, NO_TIMES));
         }
 
-        assertThat(history.after(0)).hasSize(401).first().extracting(Point::toMs).isEqualTo(300_000L);
+        assertThat(history.after(0))
+                .hasSize(401)
+                .first()
+                .extracting(Point::toMs)
+                .isEqualTo(300_000L);
         assertThat(history.after(897_000)).hasSize(2);
     }
 

@@ -18,7 +18,8 @@ class GuardsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "example.org", "127.0.0.1.example.org", "localhost.example.org:1", "localhost:1@x", "[x]"})
+    @ValueSource(
+            strings = {"", "example.org", "127.0.0.1.example.org", "localhost.example.org:1", "localhost:1@x", "[x]"})
     void refusesOtherHosts(String host) {
         assertThatThrownBy(() -> guards.checkHost(host)).hasMessageContaining("gregor.console.hosts");
     }

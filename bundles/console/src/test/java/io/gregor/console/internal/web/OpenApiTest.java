@@ -27,10 +27,12 @@ class OpenApiTest {
     @Test
     void describesExactlyTheRoutes() {
         List<Routes.Route> described = new ArrayList<>();
-        description.get("paths").forEachEntry((path, operations) -> operations.forEachEntry(
-                (method, operation) -> described.add(new Routes.Route(method.toUpperCase(Locale.ROOT), path))));
+        description
+                .get("paths")
+                .forEachEntry((path, operations) -> operations.forEachEntry(
+                        (method, operation) -> described.add(new Routes.Route(method.toUpperCase(Locale.ROOT), path))));
 
-        Routes routes = new Routes(new Backend(null, null, null, null, null), new Guards(Set.of(), false));
+        Routes routes = new Routes(new Backend(null, null, null, null, null), () -> new Guards(Set.of(), false));
 
         assertThat(described).containsExactlyInAnyOrderElementsOf(routes.all());
     }

@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.transport.TransportView.ProcessorTotals;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.transport.TransportView.ProcessorTotals;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.ListenerChannels;
 import java.io.IOException;
