@@ -1,45 +1,45 @@
-// Prints the CPU of a node with 500 idle connections: without a viewer, with each page open, and without again. Linux.
+// Prints the CPU of two nodes with 500 idle connections each, while the pages of one are open. Linux.
+// An idle node's JIT works for many minutes after a start, so a twin of the same age is the baseline.
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {setTimeout as pause} from 'node:timers/promises';
 import {launch} from './browser.js';
 import {Clients} from './clients.js';
-import {PORTS, startNode} from './node.js';
+import {OTHER_PORTS, PORTS, startNode} from './node.js';
 
-const MEASURED_MS = 60_000;
-const SETTLING_MS = 20_000;
+const MEASURED_MS = 120_000;
+const SETTLING_MS = 15_000;
 const TICK_MS = 10;
 
-const node = await startNode();
 const clients = new Clients();
-await clients.open(PORTS.plaintext, 500);
+const nodes = await Promise.all([PORTS, OTHER_PORTS].map(ports => startNode(ports)));
+for (const ports of [PORTS, OTHER_PORTS]) await clients.open(ports.plaintext, 500);
 
-function cpuMs(stat) {
-  const fields = readFileSync(stat, 'utf8').split(') ').at(-1).split(' ');
+function cpuMs(folder) {
+  const fields = readFileSync(`${folder}/stat`, 'utf8').split(') ').at(-1).split(' ');
   return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
 }
 
-/** The JIT works off its backlog for minutes after a start, so its share is shown apart. */
-function compilerMs() {
-  const tasks = `/proc/${node.pid}/task`;
-  const ms = task => (/^C[12] Compiler/.test(readFileSync(`${tasks}/${task}/comm`, 'utf8')) ? cpuMs(`${tasks}/${task}/stat`) : 0);
-  return readdirSync(tasks).reduce((sum, task) => sum + ms(task), 0);
+function compilerMs(pid) {
+  return readdirSync(`/proc/${pid}/task`)
+    .map(task => `/proc/${pid}/task/${task}`)
+    .filter(task => /^C[12] Compiler/.test(readFileSync(`${task}/comm`, 'utf8')))
+    .reduce((sum, task) => sum + cpuMs(task), 0);
 }
 
 async function measure(name) {
-  const read = () => [cpuMs(`/proc/${node.pid}/stat`), compilerMs()];
+  const read = () => nodes.flatMap(({pid}) => [cpuMs(`/proc/${pid}`), compilerMs(pid)]);
   await pause(SETTLING_MS);
   const before = read();
   await pause(MEASURED_MS);
-  const [all, compiler] = read().map((ms, i) => ((100 * (ms - before[i])) / MEASURED_MS).toFixed(2));
-  console.log(`${name.padEnd(12)} ${all} % of a core, of which the JIT ${compiler} %`);
+  const [viewed, viewedJit, twin, twinJit] = read().map((ms, i) => ((100 * (ms - before[i])) / MEASURED_MS).toFixed(2));
+  console.log(`${name.padEnd(12)} ${viewed} % of a core (JIT ${viewedJit}), the twin ${twin} % (JIT ${twinJit})`);
 }
 
-await pause(2 * SETTLING_MS);
-await measure('no viewer');
 const browser = await launch();
 const page = await browser.newPage({reducedMotion: 'reduce'});
-await page.goto(await node.shell('console:open'));
+await page.goto(await nodes[0].shell('console:open'));
+await pause(2 * SETTLING_MS);
 for (const name of ['Requests', 'Connections', 'Changes', 'Plugins', 'Cluster']) {
   await page.getByRole('link', {name, exact: true}).click();
   await measure(name);
@@ -47,4 +47,4 @@ for (const name of ['Requests', 'Connections', 'Changes', 'Plugins', 'Cluster'])
 await browser.close();
 await measure('no viewer');
 clients.close();
-await node.stop();
+await Promise.all(nodes.map(node => node.stop()));

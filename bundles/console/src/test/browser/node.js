@@ -14,8 +14,11 @@ export const LIMIT_MS = Number(process.env.CONSOLE_LIMIT_MS ?? 120_000);
 /** Below the ephemeral range. */
 const FIRST_PORT = Number(process.env.FIRST_PORT ?? 20_000 + Math.floor(Math.random() * 10_000));
 
-export const PORTS = Object.fromEntries(
-  ['plaintext', 'controller', 'sasl', 'tls', 'http', 'added', 'foreign'].map((name, i) => [name, FIRST_PORT + i]));
+const portsFrom = first => Object.fromEntries(
+  ['plaintext', 'controller', 'sasl', 'tls', 'http', 'added', 'foreign'].map((name, i) => [name, first + i]));
+
+export const PORTS = portsFrom(FIRST_PORT);
+export const OTHER_PORTS = portsFrom(FIRST_PORT + 10);
 
 export async function until(what, condition) {
   for (const endMs = Date.now() + LIMIT_MS; Date.now() < endMs; await pause(200)) {
@@ -31,11 +34,11 @@ function keyStore(home) {
   return file;
 }
 
-export async function startNode(javaOptions = '') {
+export async function startNode(ports, javaOptions = '') {
   const home = mkdtempSync(join(tmpdir(), 'gregor-'));
-  const origin = `http://127.0.0.1:${PORTS.http}`;
+  const origin = `http://127.0.0.1:${ports.http}`;
   const settings = [
-    `listeners=${['plaintext', 'sasl', 'tls', 'controller'].map(name => `${name.toUpperCase()}://127.0.0.1:${PORTS[name]}`)}`,
+    `listeners=${['plaintext', 'sasl', 'tls', 'controller'].map(name => `${name.toUpperCase()}://127.0.0.1:${ports[name]}`)}`,
     'listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL:SASL_PLAINTEXT,TLS:SSL,CONTROLLER:PLAINTEXT',
     `gregor.http.listeners=${origin}`,
     'num.network.threads=2',

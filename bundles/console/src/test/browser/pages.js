@@ -19,7 +19,7 @@ const faults = [];
 let node, browser, page;
 
 before(async () => {
-  [node, browser] = await Promise.all([startNode('-XX:TieredStopAtLevel=1'), launch()]);
+  [node, browser] = await Promise.all([startNode(PORTS, '-XX:TieredStopAtLevel=1'), launch()]);
   page = await newTab();
   await clients.open(PORTS.plaintext, 500);
   clients.keepBusy();

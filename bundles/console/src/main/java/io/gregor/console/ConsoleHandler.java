@@ -31,11 +31,7 @@ public final class ConsoleHandler implements HttpHandler {
 
     /** Called by Declarative Services. */
     @Activate
-    public ConsoleHandler(
-            
-            @Reference Readiness readiness,
-            @Reference NodeGate gate,
-            @Reference FlowRecorder flows) {
+    public ConsoleHandler(@Reference Readiness readiness, @Reference NodeGate gate, @Reference FlowRecorder flows) {
         this.readiness = readiness;
         this.gate = gate;
         this.flows = flows;

@@ -8,9 +8,9 @@ import io.gregor.internal.node.Readiness;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Passes a request through the guards to its route. The guards follow the settings in effect. Shared: any thread. */

@@ -54,38 +54,85 @@ class RemoteClientTest {
             this.path = path;
         }
 
-        @Override public Headers getRequestHeaders() { Headers headers = new Headers(); headers.set("Host", "node"); return headers; }
+        @Override
+        public Headers getRequestHeaders() {
+            Headers headers = new Headers();
+            headers.set("Host", "node");
+            return headers;
+        }
 
-        @Override public Headers getResponseHeaders() { return new Headers(); }
+        @Override
+        public Headers getResponseHeaders() {
+            return new Headers();
+        }
 
-        @Override public URI getRequestURI() { return URI.create(path); }
+        @Override
+        public URI getRequestURI() {
+            return URI.create(path);
+        }
 
-        @Override public String getRequestMethod() { return method; }
+        @Override
+        public String getRequestMethod() {
+            return method;
+        }
 
-        @Override public InetSocketAddress getRemoteAddress() { return new InetSocketAddress("192.0.2.1", 40_000); }
+        @Override
+        public InetSocketAddress getRemoteAddress() {
+            return new InetSocketAddress("192.0.2.1", 40_000);
+        }
 
-        @Override public OutputStream getResponseBody() { return body; }
+        @Override
+        public OutputStream getResponseBody() {
+            return body;
+        }
 
-        @Override public void sendResponseHeaders(int code, long length) { status = code; }
+        @Override
+        public void sendResponseHeaders(int code, long length) {
+            status = code;
+        }
 
-        @Override public int getResponseCode() { return status; }
+        @Override
+        public int getResponseCode() {
+            return status;
+        }
 
-        @Override public InputStream getRequestBody() { return InputStream.nullInputStream(); }
+        @Override
+        public InputStream getRequestBody() {
+            return InputStream.nullInputStream();
+        }
 
-        @Override public HttpContext getHttpContext() { return null; }
+        @Override
+        public HttpContext getHttpContext() {
+            return null;
+        }
 
-        @Override public InetSocketAddress getLocalAddress() { return null; }
+        @Override
+        public InetSocketAddress getLocalAddress() {
+            return null;
+        }
 
-        @Override public String getProtocol() { return "HTTP/1.1"; }
+        @Override
+        public String getProtocol() {
+            return "HTTP/1.1";
+        }
 
-        @Override public Object getAttribute(String name) { return null; }
+        @Override
+        public Object getAttribute(String name) {
+            return null;
+        }
 
-        @Override public HttpPrincipal getPrincipal() { return null; }
+        @Override
+        public HttpPrincipal getPrincipal() {
+            return null;
+        }
 
-        @Override public void setAttribute(String name, Object value) {}
+        @Override
+        public void setAttribute(String name, Object value) {}
 
-        @Override public void setStreams(InputStream in, OutputStream out) {}
+        @Override
+        public void setStreams(InputStream in, OutputStream out) {}
 
-        @Override public void close() {}
+        @Override
+        public void close() {}
     }
 }
