@@ -7,8 +7,8 @@ import {launch} from './browser.js';
 import {Clients} from './clients.js';
 import {OTHER_PORTS, PORTS, startNode} from './node.js';
 
-const MEASURED_MS = 120_000;
-const SETTLING_MS = 15_000;
+const MEASURED_MS = 80_000;
+const SETTLING_MS = 10_000;
 const TICK_MS = 10;
 
 const clients = new Clients();

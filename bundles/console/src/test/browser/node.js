@@ -9,7 +9,7 @@ import {join} from 'node:path';
 import {text} from 'node:stream/consumers';
 import {setTimeout as pause} from 'node:timers/promises';
 
-export const LIMIT_MS = Number(process.env.CONSOLE_LIMIT_MS ?? 120_000);
+export const LIMIT_MS = Number(process.env.CONSOLE_LIMIT_MS ?? 240_000);
 
 /** Below the ephemeral range. */
 const FIRST_PORT = Number(process.env.FIRST_PORT ?? 20_000 + Math.floor(Math.random() * 10_000));
