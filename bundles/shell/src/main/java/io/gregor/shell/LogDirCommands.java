@@ -1,10 +1,13 @@
 package io.gregor.shell;
 
+import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Table;
+import java.io.File;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +35,20 @@ public final class LogDirCommands {
                     "no log directories: this node has no broker that is ready, see node:show");
         }
         Table table = new Table("PATH", "ID", "STATE", "PARTITIONS", "BYTES", "MOVING-IN");
-        present.rows()
-                .forEach(row -> table.add(
+        present.rows().forEach(row -> table.add(
                         row.path(),
                         row.id().map(Uuid::toString).orElse(null),
                         row.state(),
                         row.partitions(),
                         row.bytes(),
-                        row.futures()));
+                        row.futures())
+                .with("usableBytes", space(row, File::getUsableSpace))
+                .with("totalBytes", space(row, File::getTotalSpace)));
         return table.matching(filters);
+    }
+
+    /** A failed disk is not asked, because it may hang. */
+    private static @Nullable Long space(DirectoryRow row, ToLongFunction<File> measure) {
+        return row.state().equals("failed") ? null : measure.applyAsLong(new File(row.path()));
     }
 }
