@@ -1,0 +1,45 @@
+{{/* The server.properties of one node. Takes a dict with the chart's `root` and the node's `id`. */}}
+{{- define "gregor.properties" -}}
+{{- $root := .root }}
+{{- $name := include "gregor.name" $root }}
+{{- $domain := include "gregor.domain" $root }}
+{{- $pod := printf "%s-%d" $name .id }}
+{{- $controllers := int $root.Values.controllers }}
+{{- $isController := lt .id $controllers }}
+{{- $voters := list }}
+{{- range until $controllers }}
+{{- $voters = append $voters (printf "%d@%s-%d.%s:9093" . $name . $domain) }}
+{{- end }}
+{{- $copies := min 3 $controllers }}
+{{- $inSync := min 2 $controllers }}
+{{- $settings := dict
+  "node.id" .id
+  "process.roles" (ternary "broker,controller" "broker" $isController)
+  "controller.quorum.voters" (join "," $voters)
+  "controller.listener.names" "CONTROLLER"
+  "inter.broker.listener.name" "REPLICATION"
+  "listeners" "CLIENT://:9092,REPLICATION://:9094"
+  "advertised.listeners" (printf "CLIENT://{pod}.%s:9092,REPLICATION://{pod}.%s:9094" $domain $domain)
+  "listener.security.protocol.map" "CLIENT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT"
+  "gregor.http.listeners" "http://0.0.0.0:9404"
+  "log.dirs" "data"
+  "default.replication.factor" $copies
+  "min.insync.replicas" $inSync
+  "offsets.topic.replication.factor" $copies
+  "transaction.state.log.replication.factor" $copies
+  "transaction.state.log.min.isr" $inSync
+  "share.coordinator.state.topic.replication.factor" $copies
+  "share.coordinator.state.topic.min.isr" $inSync }}
+{{- range $key, $value := $root.Values.config }}
+{{- $_ := set $settings $key $value }}
+{{- end }}
+{{- if $isController }}
+{{- $_ := set $settings "listeners" (printf "%s,CONTROLLER://:9093" $settings.listeners) }}
+{{- $_ = set $settings "advertised.listeners" (printf "%s,CONTROLLER://{pod}.%s:9093" (get $settings "advertised.listeners") $domain) }}
+{{- end }}
+{{- range $key, $value := $settings }}
+{{- /* Helm would print a large number with an exponent. */}}
+{{- $text := kindIs "string" $value | ternary $value (toJson $value) | replace "{pod}" $pod | replace "{id}" (toString $.id) }}
+{{ $key }}={{ $text | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
+{{- end }}
+{{- end }}

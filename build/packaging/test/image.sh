@@ -1,0 +1,165 @@
+# shellcheck shell=bash disable=SC2154,SC2034,SC2016
+# Sourced by run: the container image, with the settings that the examples of the image apache/kafka use.
+
+cluster_id=4L6g3nShT-eMCtK--X86sw
+combined=("CLUSTER_ID=$cluster_id" 'KAFKA_PROCESS_ROLES=broker,controller' KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER
+  KAFKA_LOG_DIRS=/tmp/kraft-combined-logs KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS=0
+  KAFKA_{OFFSETS_TOPIC,TRANSACTION_STATE_LOG,SHARE_COORDINATOR_STATE_TOPIC}_REPLICATION_FACTOR=1
+  KAFKA_{TRANSACTION_STATE_LOG,SHARE_COORDINATOR_STATE_TOPIC}_MIN_ISR=1)
+plaintext=("${combined[@]}" KAFKA_INTER_BROKER_LISTENER_NAME=PLAINTEXT
+  'KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT')
+
+check_image_defaults() {
+  unpack_image
+  create broker
+  step "starts without a variable, as another user than root"
+  start broker
+  await_ready broker
+  equal 1000 "$(inside broker id -u)"
+  refuses 'onnect' http http://broker:9404/livez
+
+  step "takes each compression"
+  publish broker
+  local codec texts=()
+  for codec in gzip snappy lz4 zstd; do
+    texts+=("$(printf "$codec %.0s" {1..100})")
+    produce localhost:9092 "${texts[-1]}" -z "$codec"
+  done
+  prints PLAINTEXT inside broker gregor shell listener:list
+  prints ready inside broker gregor status
+  has_no_warning broker
+
+  step "keeps its records over a restart, and refuses another cluster's id and a lost volume"
+  stop broker
+  refuses "^gregor: CLUSTER_ID=$cluster_id is not the id" run broker "CLUSTER_ID=$cluster_id"
+  mount -t tmpfs -o uid=1000 tmpfs broker/var/lib/kafka/data
+  refuses '^gregor: .*/var/lib/kafka/data' run broker
+  umount broker/var/lib/kafka/data
+  start broker
+  await_ready broker
+  has_records localhost:9092 "${texts[@]}"
+}
+
+check_image_plaintext() {
+  unpack_image
+  create broker
+  step "starts with the variables of a single node"
+  start broker "${plaintext[@]}" KAFKA_NODE_ID=1 KAFKA_CONTROLLER_QUORUM_VOTERS=1@broker:29093 \
+    'KAFKA_LISTENERS=CONTROLLER://:29093,PLAINTEXT_HOST://:9092,PLAINTEXT://:19092' \
+    'KAFKA_ADVERTISED_LISTENERS=PLAINTEXT_HOST://localhost:9092,PLAINTEXT://broker:19092'
+  await_ready broker
+  produce broker:19092 hello
+  publish broker
+  has_records localhost:9092 hello
+  prints "^cluster.id=$cluster_id" cat broker/tmp/kraft-combined-logs/meta.properties
+  has_no_warning broker
+}
+
+check_image_ssl() {
+  unpack_image
+  create broker
+  local secrets=broker/etc/kafka/secrets password='a\b "c" $d'
+  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:localhost -keyout key.pem -out cert.pem 2>/dev/null
+  openssl pkcs12 -export -inkey key.pem -in cert.pem -passout "pass:$password" -out $secrets/node.keystore.jks
+  image/opt/java/bin/keytool -importcert -noprompt -file cert.pem -storetype JKS -storepass trusting -keystore $secrets/trust.jks 2>/dev/null
+  echo "$password" | tee $secrets/keystore_creds >$secrets/key_creds
+  echo trusting >$secrets/truststore_creds
+  chown 1000 $secrets/*
+
+  step "starts with the variables of a single node with TLS"
+  start broker "${combined[@]}" KAFKA_NODE_ID=1 KAFKA_CONTROLLER_QUORUM_VOTERS=1@broker:29093 \
+    'KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=SSL:SSL,CONTROLLER:PLAINTEXT,SSL-INTERNAL:SSL' \
+    'KAFKA_LISTENERS=SSL://:9093,CONTROLLER://:29093,SSL-INTERNAL://:19093' KAFKA_INTER_BROKER_LISTENER_NAME=SSL-INTERNAL \
+    'KAFKA_ADVERTISED_LISTENERS=SSL://localhost:9093,SSL-INTERNAL://broker:19093' \
+    KAFKA_SSL_KEYSTORE_FILENAME=node.keystore.jks KAFKA_SSL_KEYSTORE_CREDENTIALS=keystore_creds KAFKA_SSL_KEY_CREDENTIALS=key_creds \
+    KAFKA_SSL_TRUSTSTORE_FILENAME=trust.jks KAFKA_SSL_TRUSTSTORE_CREDENTIALS=truststore_creds \
+    KAFKA_SSL_CLIENT_AUTH=required KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM=
+  await_ready broker
+  publish broker -X security.protocol=SSL -X ssl.ca.location=cert.pem -X ssl.certificate.location=cert.pem -X ssl.key.location=key.pem
+  produce localhost:9093 hello
+  has_records localhost:9093 hello
+  has_no_warning broker
+  ! grep -F "$password" broker.log || fail "the log has the password"
+
+  step "refuses a client without a certificate"
+  publish broker -X security.protocol=SSL -X ssl.ca.location=cert.pem
+  refuses 'certificate|SSL' "${kcat[@]}" -b localhost:9093 -L -m 5
+}
+
+check_image_mounts() {
+  unpack_image
+  create broker
+  cat >broker/mnt/shared/config/server.properties <<'TEXT'
+process.roles=broker
+controller.listener.names=CONTROLLER
+listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+advertised.listeners=PLAINTEXT://broker:9092
+log.dirs=/var/lib/kafka/data
+num.io.threads=4
+TEXT
+  cp image/opt/gregor/examples/example-echo.jar broker/mnt/shared/plugins
+  local text=$'a\\b $(touch /tmp/ran) & "ü😀"\nnode.id=7'
+
+  step "starts with a mounted file, variables that replace its values, and a mounted plugin"
+  start broker KAFKA_NODE_ID=3 'KAFKA_PROCESS_ROLES=broker,controller' "KAFKA_BROKER_RACK=$text" \
+    GREGOR_HTTP_LISTENERS=http://0.0.0.0:9404 GREGOR_LOG_FORMAT=json KAFKA_LOG4J_LOGGERS='kafka.request.logger=debug' \
+    KAFKA_PORT=tcp://10.88.0.2:9092 GREGOR_SERVICE_HOST=10.88.0.2 GREGOR_PORT_9092_TCP_PORT=9092
+  await_ready broker
+  prints ready http http://broker:9404/readyz
+  prints 'broker 3 at broker:9092' "${kcat[@]}" -b broker:9092 -L
+  prints 'echo' inside broker gregor shell plugin:list
+  equal "$text" "$(value_of broker broker.rack)"
+  [[ ! -e broker/tmp/ran ]] || fail "a value was run"
+  eventually grep -q '"kafka.request.logger"' broker.log
+
+  step "reloads the mounted file"
+  sed -i s/num.io.threads=4/num.io.threads=6/ broker/mnt/shared/config/server.properties
+  prints num.io.threads inside broker gregor reload
+  equal 6 "$(value_of broker num.io.threads)"
+}
+
+# value_of NAME KEY
+value_of() {
+  inside "$1" gregor shell config:list "$2" -o json | jq -r --arg key "$2" '.[] | select(.key == $key) | .value'
+}
+
+check_image_variables() {
+  unpack_image
+  create broker
+  step "maps names to keys"
+  local command=(bash -c 'gregor reload 2>/dev/null; cat /tmp/gregor/server.properties')
+  prints '^a\.b_c-d=1$' run broker KAFKA_A_B__C___D=1
+  prints '^listener.name.in-1.x=1$' run broker KAFKA_LISTENER_NAME_IN-1_X=1
+  prints '^a=b  c$' run broker $'KAFKA_A=b \\\nc'
+  prints '^listeners=A://0.0.0.0:1,B://0.0.0.0:2$' run broker 'KAFKA_ADVERTISED_LISTENERS=A://host:1,B://[::1]:2'
+  prints '^node.id=1$' run broker KAFKA_HEAP_OPTS=-Xmx1g GREGOR_LISTENER_DRAIN_TIMEOUT_MS=1
+  mkdir broker/tmp/kraft-combined-logs
+  prints '^log.dirs=/tmp/kraft-combined-logs$' run broker
+
+  step "refuses bad input with one line"
+  unset command
+  refuses '^gregor: KAFKA_SSL_KEY_CREDENTIALS must be the name of a file' run broker KAFKA_SSL_KEY_CREDENTIALS=password
+  refuses '^gregor: KAFKA_LOG4J_ROOT_LOGLEVEL=loud must be' run broker KAFKA_LOG4J_ROOT_LOGLEVEL=loud
+  refuses '^gregor: KAFKA_LOG4J_LOGGERS has' run broker 'KAFKA_LOG4J_LOGGERS=a"/><b=INFO'
+  refuses '^gregor: configuration file=/none is missing' run broker GREGOR_CONFIG_FILE=/none
+  refuses 'did you mean num.io.threads' run broker "${plaintext[@]}" KAFKA_NODE_ID=1 KAFKA_NUM_IO_THREAD=3
+}
+
+check_image_cluster() {
+  unpack_image
+  local id
+  for id in 1 2 3; do
+    create "kafka-$id"
+  done
+  step "starts with the variables of three combined nodes"
+  for id in 1 2 3; do
+    start "kafka-$id" "${plaintext[@]}" "KAFKA_NODE_ID=$id" \
+      'KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093' \
+      'KAFKA_LISTENERS=PLAINTEXT://:19092,CONTROLLER://:9093,PLAINTEXT_HOST://:9092' \
+      "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka-$id:19092,PLAINTEXT_HOST://localhost:$((id + 1))9092"
+  done
+  await_ready kafka-{1,2,3}
+  prints ' 3 brokers' "${kcat[@]}" -b kafka-2:19092 -L
+  produce kafka-1:19092 hello
+  has_records kafka-3:19092 hello
+}
