@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2154
-# Sourced by the image's `gregor`: turns the mounted files and the variables into the files of GREGOR_CONFIG_DIR.
+# Sourced by the image's `gregor`: turns the mounted files and the variables into the files that the node reads.
 
-mounted=/mnt/shared/config
+mounted=${GREGOR_CONFIG_DIR:-/mnt/shared/config}
+generated=/tmp/gregor
 secrets=/etc/kafka/secrets
 
 # The settings from the environment, by key.
@@ -9,19 +10,20 @@ declare -A settings=()
 
 configure() {
   local LC_ALL=C.UTF-8
-  mkdir -p "$GREGOR_CONFIG_DIR" 2>/dev/null || fail "directory=/tmp is not writable; with a read-only root, mount a tmpfs there"
-  chmod 700 "$GREGOR_CONFIG_DIR"
+  mkdir -p "$generated" 2>/dev/null || fail "directory=/tmp is not writable; with a read-only root, mount a tmpfs there"
+  chmod 700 "$generated"
   read_variables
   derive_listeners
   read_secrets
   write_logging
   write server.properties server_properties
+  export GREGOR_CONFIG_DIR=$generated
 }
 
-# write NAME COMMAND replaces a file in one step, because a running node may read it.
+# write NAME COMMAND... replaces a file in one step, because a running node may read it.
 write() {
-  local file=$GREGOR_CONFIG_DIR/$1
-  (umask 077 && "$2" >"$file.$$")
+  local file=$generated/$1
+  (umask 077 && "${@:2}" >"$file.$$")
   mv "$file.$$" "$file"
 }
 
@@ -144,18 +146,17 @@ escaped() {
 write_logging() {
   local file
   for file in "$dist"/config/logback*.xml; do
-    file=${file##*/}
-    write "$file" logging
+    write "${file##*/}" logging "${file##*/}"
   done
   [[ ! -e $mounted/log4j2.yaml ]] || echo "gregor: $mounted/log4j2.yaml is not used; mount logback.xml there" >&2
 }
 
-# Prints the mounted or the default $file, with the levels of Kafka's variables at its end.
+# Prints the mounted or the default file of this name, with the levels of Kafka's variables at its end.
 logging() {
-  local from=$mounted/$file text levels
-  [[ -e $from ]] || from=$dist/config/$file
+  local from=$mounted/$1 text levels
+  [[ -e $from ]] || from=$dist/config/$1
   text=$(<"$from")
-  levels=$(if [[ $file == logback-tools.xml ]]; then root_level KAFKA_TOOLS_LOG4J_LOGLEVEL; else node_levels; fi)
+  levels=$(if [[ $1 == logback-tools.xml ]]; then root_level KAFKA_TOOLS_LOG4J_LOGLEVEL; else node_levels; fi)
   printf '%s\n' "${text/<\/configuration>/"$levels"</configuration>}"
 }
 

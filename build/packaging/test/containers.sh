@@ -9,7 +9,7 @@ unpack_image() {
   mkdir tar image
   tar -xf "$packages/gregor-image.tar" -C tar
   for layer in $(jq -r '.[0].Layers[]' tar/manifest.json); do
-    tar -xzpf "tar/$layer" --numeric-owner -C image
+    tar -xzpf "tar/$layer" --numeric-owner --warning=no-unknown-keyword -C image
   done
   local config
   config=tar/$(jq -r '.[0].Config' tar/manifest.json)

@@ -120,14 +120,14 @@ TEXT
 
 # value_of NAME KEY
 value_of() {
-  inside "$1" gregor shell config:list "$2" -o json | jq -r --arg key "$2" '.[] | select(.key == $key) | .value'
+  inside "$1" gregor shell config:show "$2" -o json | jq -r .value
 }
 
 check_image_variables() {
   unpack_image
   create broker
   step "maps names to keys"
-  local command=(bash -c 'gregor reload 2>/dev/null; cat /tmp/gregor/server.properties')
+  local command=(bash -c 'gregor reload; cat /tmp/gregor/server.properties')
   prints '^a\.b_c-d=1$' run broker KAFKA_A_B__C___D=1
   prints '^listener.name.in-1.x=1$' run broker KAFKA_LISTENER_NAME_IN-1_X=1
   prints '^a=b  c$' run broker $'KAFKA_A=b \\\nc'
