@@ -5,6 +5,7 @@ import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
@@ -54,7 +55,7 @@ final class SocketServerView implements TransportView {
         return new ListenerRow(
                 endpoint.listener(),
                 endpoint.securityProtocol().name,
-                endpoint.host(),
+                Objects.requireNonNullElse(endpoint.host(), ""),
                 endpoint.port(),
                 listener.stateWord(),
                 listener.processors().count(),
