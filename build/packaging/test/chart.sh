@@ -104,30 +104,44 @@ probe() {
 chart_serves() {
   local pod hook
   step "starts three pods, which pass their probes"
-  for pod in gregor-{0,1,2}; do
-    create_pod "$pod"
-  done
+  equal "$image_name" "$(container .image)"
+  create_pod gregor-0
   start_pod gregor-0
   eventually probe gregor-0 startupProbe
   refuses 503 probe gregor-0 readinessProbe
-  start_pod gregor-1
-  start_pod gregor-2
+  for pod in gregor-{1,2}; do
+    create_pod "$pod"
+    start_pod "$pod"
+  done
   await_ready gregor-{0,1,2}
   prints ready probe gregor-1 readinessProbe
   prints alive probe gregor-1 livenessProbe
   equal $'rack\\1\nnode.id=9' "$(value_of gregor-1 broker.rack)"
   produce gregor-0:9092 first
 
-  step "drains a leader in preStop, and takes it back"
+  step "drains a leader in preStop, and takes it back at a new address"
   pod=gregor-$("${kcat[@]}" -b gregor-0:9092 -L -J -t greetings | jq '.topics[0].partitions[0].leader')
   mapfile -t hook < <(container '.lifecycle.preStop.exec.command[]')
   inside "$pod" "${hook[@]}" >pre-stop.log 2>&1 || fail "preStop ended with status $?"
   stop "$pod"
   produce gregor-0:9092,gregor-1:9092 second 2>/dev/null
+  readdress "$pod"
   chmod -R g+w "$pod/var/lib/gregor"
   start_pod "$pod"
   await_ready "$pod"
-  equal 3 "$("${kcat[@]}" -b "$pod:9092" -L -J -t greetings | jq '.topics[0].partitions[0].isrs | length')"
+  has_all_replicas "$pod"
   has_records "$pod:9092" first second
   ! grep -F /deploy "$pod.log" | grep -E 'WARN|ERROR' || fail "the node refuses its deploy folder"
+
+  step "replaces a lost volume"
+  stop "$pod"
+  find "$pod/var/lib/gregor" -mindepth 1 -delete
+  start_pod "$pod"
+  await_ready "$pod"
+  has_all_replicas "$pod"
+  grep -q second "$pod"/var/lib/gregor/data/greetings-0/*.log || fail "the records are not copied"
+}
+
+has_all_replicas() {
+  equal 3 "$("${kcat[@]}" -b "$1:9092" -L -J -t greetings | jq '.topics[0].partitions[0].isrs | length')"
 }

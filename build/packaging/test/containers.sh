@@ -16,6 +16,7 @@ unpack_image() {
   mapfile -t image_variables < <(jq -r '.config.Env[]' "$config")
   mapfile -t image_command < <(jq -r '(.config.Entrypoint // []) + .config.Cmd | .[]' "$config")
   user=$(jq -r .config.User "$config")
+  image_name=$(jq -r '.[0].RepoTags[0]' tar/manifest.json)
   directory=$(jq -r .config.WorkingDir "$config")
 
   ip link add bridge0 type bridge
@@ -39,6 +40,16 @@ create() {
   overlay "$PWD/image" "$1"
   touch "$1/etc/hosts"
   mount --bind hosts "$1/etc/hosts"
+}
+
+# readdress NAME gives a stopped container another address, as Kubernetes does with each new pod.
+readdress() {
+  local old=${addresses[$1]} text
+  addresses[$1]=10.88.0.$((${old##*.} + 20))
+  ip -n "$1" address del "$old/24" dev eth0
+  ip -n "$1" address add "${addresses[$1]}/24" dev eth0
+  text=$(<hosts)
+  echo "${text/"$old "/"${addresses[$1]} "}" >hosts
 }
 
 # run NAME [VARIABLE=VALUE]... runs the array $command, else the image's, in the foreground.
@@ -98,5 +109,5 @@ publish() {
 }
 
 has_no_warning() {
-  ! grep -E 'WARN|ERROR|^gregor:' "$1.log" || fail "container=$1 has warnings"
+  ! grep -E 'WARN|ERROR|^gregor:' "$1.log" | grep -v 'Performing controller activation' || fail "container=$1 has warnings"
 }

@@ -79,7 +79,7 @@ deb_installs() {
   step "formats as the service's user when root asks"
   echo "GREGOR_OPTS='$quick_jvm -Dfrom.default=yes'" >>debian/etc/default/gregor
   echo node.id=7 >>debian/etc/gregor/server.properties
-  prints Formatting as_root gregor format -t q1Sh-9_ISia_zwGINzRvyQ
+  prints Formatting as_root env --chdir /root gregor format -t q1Sh-9_ISia_zwGINzRvyQ
   equal '' "$(as_root find /var/lib/gregor ! -user gregor)"
 }
 
@@ -99,7 +99,7 @@ deb_serves() {
   step "reloads"
   echo num.io.threads=6 >>debian/etc/gregor/server.properties
   prints num.io.threads unit ExecReload
-  prints 'num.io.threads +6' as_root gregor shell config:show num.io.threads
+  prints '^value +6' as_root gregor shell config:show num.io.threads
 }
 
 deb_updates() {
@@ -121,7 +121,7 @@ deb_updates() {
   start_service
   runs_release 0~test1
   has_records 127.0.0.1:9092 first second third
-  prints 'num.io.threads +6' as_root gregor shell config:show num.io.threads
+  prints '^value +6' as_root gregor shell config:show num.io.threads
 }
 
 has_echo_plugin() {

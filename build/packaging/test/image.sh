@@ -25,7 +25,8 @@ check_image_defaults() {
     texts+=("$(printf "$codec %.0s" {1..100})")
     produce localhost:9092 "${texts[-1]}" -z "$codec"
   done
-  prints PLAINTEXT inside broker gregor shell listener:list
+  prints 'PLAINTEXT +:9092' inside broker gregor shell listener:list
+  prints EXTRA inside broker gregor shell listener:add EXTRA :9095 --protocol PLAINTEXT --advertised broker:9095
   prints ready inside broker gregor status
   has_no_warning broker
 
@@ -59,7 +60,7 @@ check_image_ssl() {
   unpack_image
   create broker
   local secrets=broker/etc/kafka/secrets password='a\b "c" $d'
-  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:localhost -keyout key.pem -out cert.pem 2>/dev/null
+  openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=test -addext subjectAltName=DNS:localhost -keyout key.pem -out cert.pem 2>/dev/null
   openssl pkcs12 -export -inkey key.pem -in cert.pem -passout "pass:$password" -out $secrets/node.keystore.jks
   image/opt/java/bin/keytool -importcert -noprompt -file cert.pem -storetype JKS -storepass trusting -keystore $secrets/trust.jks 2>/dev/null
   echo "$password" | tee $secrets/keystore_creds >$secrets/key_creds
@@ -92,21 +93,27 @@ check_image_mounts() {
   cat >broker/mnt/shared/config/server.properties <<'TEXT'
 process.roles=broker
 controller.listener.names=CONTROLLER
-listeners=PLAINTEXT://:9092,CONTROLLER://:9093
-advertised.listeners=PLAINTEXT://broker:9092
+listeners=PLAINTEXT://:9092,CONTROLLER://:9093,SASL_PLAINTEXT://:9094
+advertised.listeners=PLAINTEXT://broker:9092,SASL_PLAINTEXT://broker:9094
+sasl.enabled.mechanisms=SCRAM-SHA-256
 log.dirs=/var/lib/kafka/data
 num.io.threads=4
 TEXT
+  echo 'KafkaServer { org.apache.kafka.common.security.scram.ScramLoginModule required; };' >broker/etc/kafka/secrets/jaas.conf
+  echo 'SCRAM-SHA-256=[name=alice,password=alice-secret]' >broker/etc/kafka/secrets/users
   cp image/opt/gregor/examples/example-echo.jar broker/mnt/shared/plugins
   local text=$'a\\b $(touch /tmp/ran) & "ü😀"\nnode.id=7'
 
   step "starts with a mounted file, variables that replace its values, and a mounted plugin"
   start broker KAFKA_NODE_ID=3 'KAFKA_PROCESS_ROLES=broker,controller' "KAFKA_BROKER_RACK=$text" \
     GREGOR_HTTP_LISTENERS=http://0.0.0.0:9404 GREGOR_LOG_FORMAT=json KAFKA_LOG4J_LOGGERS='kafka.request.logger=debug' \
+    KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf GREGOR_FORMAT_OPTS='--add-scram @/etc/kafka/secrets/users' \
     KAFKA_PORT=tcp://10.88.0.2:9092 GREGOR_SERVICE_HOST=10.88.0.2 GREGOR_PORT_9092_TCP_PORT=9092
   await_ready broker
   prints ready http http://broker:9404/readyz
   prints 'broker 3 at broker:9092' "${kcat[@]}" -b broker:9092 -L
+  prints 'broker 3 at broker:9094' "${kcat[@]}" -b broker:9094 -L -m 60 -X security.protocol=SASL_PLAINTEXT \
+    -X sasl.mechanism=SCRAM-SHA-256 -X sasl.username=alice -X sasl.password=alice-secret
   prints 'echo' inside broker gregor shell plugin:list
   equal "$text" "$(value_of broker broker.rack)"
   [[ ! -e broker/tmp/ran ]] || fail "a value was run"
@@ -143,6 +150,8 @@ check_image_variables() {
   refuses '^gregor: KAFKA_LOG4J_LOGGERS has' run broker 'KAFKA_LOG4J_LOGGERS=a"/><b=INFO'
   refuses '^gregor: configuration file=/none is missing' run broker GREGOR_CONFIG_FILE=/none
   refuses 'did you mean num.io.threads' run broker "${plaintext[@]}" KAFKA_NODE_ID=1 KAFKA_NUM_IO_THREAD=3
+  local command=(gregor check)
+  refuses 'num.io.threads=many' run broker "${plaintext[@]}" KAFKA_NODE_ID=1 KAFKA_NUM_IO_THREADS=many
 }
 
 check_image_cluster() {
