@@ -7,7 +7,7 @@ java_modules=(java.se jdk.charsets jdk.crypto.cryptoki jdk.crypto.ec jdk.httpser
 
 # What the scripts call, and enough to look around. `kubectl cp` needs tar.
 programs=(bash basename cat chmod cksum cp cut date df dirname du env grep head id ln locale ls mkdir mktemp mv readlink
-  rm sed sleep sort stat stty tail tar touch tr uname wc)
+  rm sed sleep sort stat stty tail tar test touch tr tty uname wc)
 
 make_image() {
   local layers=$work/image
@@ -48,9 +48,9 @@ debian_layer() {
 
   mapfile -t libraries < <(find "$root/usr/bin" "$2" -type f \( -path '*/bin/*' -o -name '*.so' \) -exec ldd {} + |
     grep -oP '(=> |^\t)\K/(usr/)?lib\S+' | sort -u)
-  # The compression libraries inside the engine's jar are linked with these.
+  # The native libraries inside the jars are linked with these.
   file=$(printf '%s\n' "${libraries[@]}" | grep '/libc[.]so')
-  libraries+=("${file%/*}"/lib{dl.so.2,pthread.so.0,rt.so.1,stdc++.so.6,gcc_s.so.1})
+  libraries+=("${file%/*}"/lib{dl.so.2,pthread.so.0,rt.so.1,util.so.1,stdc++.so.6,gcc_s.so.1})
   for file in "${libraries[@]}"; do
     install -D "$file" "$root$file"
   done

@@ -125,7 +125,7 @@ deb_updates() {
 }
 
 has_echo_plugin() {
-  grep -q 'plugin.*echo' debian/var/log/gregor/server.log
+  grep -q 'plugin serves.*example-echo' debian/var/log/gregor/server.log
 }
 
 deb_leaves() {

@@ -114,7 +114,7 @@ TEXT
   prints 'broker 3 at broker:9092' "${kcat[@]}" -b broker:9092 -L
   prints 'broker 3 at broker:9094' "${kcat[@]}" -b broker:9094 -L -m 60 -X security.protocol=SASL_PLAINTEXT \
     -X sasl.mechanism=SCRAM-SHA-256 -X sasl.username=alice -X sasl.password=alice-secret
-  prints 'echo' inside broker gregor shell plugin:list
+  prints 'example-echo .* live' inside broker gregor shell plugin:list
   equal "$text" "$(value_of broker broker.rack)"
   [[ ! -e broker/tmp/ran ]] || fail "a value was run"
   eventually grep -q '"kafka.request.logger"' broker.log
