@@ -111,3 +111,12 @@ publish() {
 has_no_warning() {
   ! grep -E 'WARN|ERROR|^gregor:' "$1.log" | grep -v 'Performing controller activation' || fail "container=$1 has warnings"
 }
+
+# The end of the namespace would kill them too, but `time` would then miss their CPU time.
+kill_containers() {
+  local name
+  for name in "${!pids[@]}"; do
+    kill -KILL "$(first_process "$name")"
+    wait "${pids[$name]}" || true
+  done 2>/dev/null
+}
