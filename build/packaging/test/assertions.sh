@@ -71,6 +71,8 @@ add_devices() {
     touch "$1/dev/$name"
     mount --bind "/dev/$name" "$1/dev/$name"
   done
+  mkdir "$1/dev/pts"
+  mount --bind /dev/pts "$1/dev/pts"
   ln -s /proc/self/fd "$1/dev/fd"
 }
 

@@ -85,6 +85,13 @@ inside() {
     --root --wd "--setuid=${user%:*}" "--setgid=${user#*:}" "${@:2}"
 }
 
+# on_terminal NAME COMMAND... is `docker exec -it`.
+on_terminal() {
+  local state
+  state=$(declare -p pids image_variables user && declare -f inside first_process fail)
+  SHELL=$BASH script --quiet --return --command "$state; inside $1 env TERM=xterm ${*:2}" /dev/null
+}
+
 is_ready() {
   kill -0 "${pids[$1]}" || return 0
   nsenter "--net=/run/netns/$1" curl --noproxy '*' --silent --fail --max-time 30 http://127.0.0.1:9404/readyz

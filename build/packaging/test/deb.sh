@@ -95,6 +95,8 @@ deb_serves() {
   refuses 'permission denied.*sudo -u gregor' as_root setpriv --reuid nobody --regid nogroup --clear-groups gregor shell listener:list
   produce 127.0.0.1:9092 first
   has_records 127.0.0.1:9092 first
+  prints '^kafka_server_.*greetings' http http://127.0.0.1:9404/metrics
+  prints http://127.0.0.1:9404/ as_root gregor console
 
   step "reloads"
   echo num.io.threads=6 >>debian/etc/gregor/server.properties

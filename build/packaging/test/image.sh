@@ -28,6 +28,7 @@ check_image_defaults() {
   prints 'PLAINTEXT +:9092' inside broker gregor shell listener:list
   prints EXTRA inside broker gregor shell listener:add EXTRA :9095 --protocol PLAINTEXT --advertised broker:9095
   prints ready inside broker gregor status
+  prints 'EXTRA +PLAINTEXT' on_terminal broker gregor shell <<<$'listener:list\nexit'
   has_no_warning broker
 
   step "keeps its records over a restart, and refuses another cluster's id and a lost volume"
@@ -110,7 +111,8 @@ TEXT
     KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf GREGOR_FORMAT_OPTS='--add-scram @/etc/kafka/secrets/users' \
     KAFKA_PORT=tcp://10.88.0.2:9092 GREGOR_SERVICE_HOST=10.88.0.2 GREGOR_PORT_9092_TCP_PORT=9092
   await_ready broker
-  prints ready http http://broker:9404/readyz
+  prints ^jvm_ http http://broker:9404/metrics
+  prints :9404/ inside broker gregor console
   prints 'broker 3 at broker:9092' "${kcat[@]}" -b broker:9092 -L
   prints 'broker 3 at broker:9094' "${kcat[@]}" -b broker:9094 -L -m 60 -X security.protocol=SASL_PLAINTEXT \
     -X sasl.mechanism=SCRAM-SHA-256 -X sasl.username=alice -X sasl.password=alice-secret
