@@ -101,7 +101,7 @@ await_ready() {
   local name
   for name; do
     eventually is_ready "$name"
-    kill -0 "${pids[$name]}" || fail "container=$name has ended"
+    kill -0 "${pids[$name]}" || fail "container=$name has ended: $(grep ^gregor "$name.log")"
   done
 }
 

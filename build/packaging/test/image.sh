@@ -96,6 +96,7 @@ process.roles=broker
 controller.listener.names=CONTROLLER
 listeners=PLAINTEXT://:9092,CONTROLLER://:9093,SASL_PLAINTEXT://:9094
 advertised.listeners=PLAINTEXT://broker:9092,SASL_PLAINTEXT://broker:9094
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
 sasl.enabled.mechanisms=SCRAM-SHA-256
 log.dirs=/var/lib/kafka/data
 num.io.threads=4
@@ -164,7 +165,7 @@ check_image_cluster() {
   done
   step "starts with the variables of three combined nodes"
   for id in 1 2 3; do
-    start "kafka-$id" "${plaintext[@]}" "KAFKA_NODE_ID=$id" \
+    start "kafka-$id" "${plaintext[@]}" "KAFKA_NODE_ID=$id" KAFKA_INITIAL_BROKER_REGISTRATION_TIMEOUT_MS=600000 \
       'KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093' \
       'KAFKA_LISTENERS=PLAINTEXT://:19092,CONTROLLER://:9093,PLAINTEXT_HOST://:9092' \
       "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka-$id:19092,PLAINTEXT_HOST://localhost:$((id + 1))9092"

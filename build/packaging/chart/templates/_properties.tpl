@@ -23,6 +23,7 @@
   "listener.security.protocol.map" "CLIENT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT"
   "gregor.http.listeners" "http://0.0.0.0:9404"
   "log.dirs" "data"
+  "initial.broker.registration.timeout.ms" 600000
   "default.replication.factor" $copies
   "min.insync.replicas" $inSync
   "offsets.topic.replication.factor" $copies
