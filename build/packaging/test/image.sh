@@ -97,12 +97,13 @@ controller.listener.names=CONTROLLER
 listeners=PLAINTEXT://:9092,CONTROLLER://:9093,SASL_PLAINTEXT://:9094
 advertised.listeners=PLAINTEXT://broker:9092,SASL_PLAINTEXT://broker:9094
 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
-sasl.enabled.mechanisms=SCRAM-SHA-256
+sasl.enabled.mechanisms=PLAIN
 log.dirs=/var/lib/kafka/data
 num.io.threads=4
 TEXT
-  echo 'KafkaServer { org.apache.kafka.common.security.scram.ScramLoginModule required; };' >broker/etc/kafka/secrets/jaas.conf
-  echo 'SCRAM-SHA-256=[name=alice,password=alice-secret]' >broker/etc/kafka/secrets/users
+  echo 'KafkaServer { org.apache.kafka.common.security.plain.PlainLoginModule required user_alice="alice-secret"; };' \
+    >broker/etc/kafka/secrets/jaas.conf
+  echo 'SCRAM-SHA-256=[name=robert,password=robert-secret]' >broker/etc/kafka/secrets/users
   cp image/opt/gregor/examples/example-echo.jar broker/mnt/shared/plugins
   local text=$'a\\b $(touch /tmp/ran) & "ü😀"\nnode.id=7'
 
@@ -116,7 +117,8 @@ TEXT
   prints :9404/ inside broker gregor console
   prints 'broker 3 at broker:9092' "${kcat[@]}" -b broker:9092 -L
   prints 'broker 3 at broker:9094' "${kcat[@]}" -b broker:9094 -L -m 60 -X security.protocol=SASL_PLAINTEXT \
-    -X sasl.mechanism=SCRAM-SHA-256 -X sasl.username=alice -X sasl.password=alice-secret
+    -X sasl.mechanism=PLAIN -X sasl.username=alice -X sasl.password=alice-secret
+  prints robert grep -rao robert broker/var/lib/kafka/data
   prints 'example-echo .* live' inside broker gregor shell plugin:list
   equal "$text" "$(value_of broker broker.rack)"
   [[ ! -e broker/tmp/ran ]] || fail "a value was run"
