@@ -2,6 +2,7 @@ package io.gregor.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.NodeFaults;
@@ -35,6 +36,7 @@ import org.apache.kafka.server.common.NodeToControllerChannelManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.osgi.framework.BundleContext;
 
 /** Kafka's lifecycle manager against a controller that responds at once, or never. */
 @Timeout(60)
@@ -43,6 +45,7 @@ class RegistrationTest {
 
     private final AtomicInteger duplicateRegistrations = new AtomicInteger();
     private final AtomicInteger shutdownRequests = new AtomicInteger();
+    private final CompletableFuture<Object> markerType = new CompletableFuture<>();
     private final AtomicLong keptEpoch = new AtomicLong(-1);
     private volatile int requestsUntilLeadersMoved = 1;
     private volatile boolean hasQuorum = true;
@@ -89,10 +92,15 @@ class RegistrationTest {
 
         assertThat(duplicateRegistrations).hasNegativeValue();
         assertThat(keptEpoch).hasValue(EPOCH);
+        assertThat(markerType.get()).isEqualTo(BrokerRegistered.class);
     }
 
     private void start(int heartbeatMs, int sessionMs) throws Exception {
         registration = new Registration(
+                Fake.of(BundleContext.class, (proxy, method, arguments) -> {
+                    markerType.complete(arguments[0]);
+                    return null;
+                }),
                 FakeNodeConfig.of(Map.of(
                         "broker.heartbeat.interval.ms", "" + heartbeatMs, "broker.session.timeout.ms", "" + sessionMs)),
                 FakeNodeConfig.IDENTITY,
