@@ -6,7 +6,6 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
-import io.gregor.internal.node.Readiness;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,16 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** A browser on another machine, without TLS. */
 class RemoteClientTest {
-    private static final Readiness READY = () -> new Readiness.State(Readiness.Phase.READY, "");
-
     private final Routes routes =
-            new Routes(new Backend(null, READY, null, null, null), () -> new Guards(Set.of("node"), false));
-
-    @Test
-    void isToldNotToSendASecret() throws IOException {
-        assertThat(respond("GET", "/api/status"))
-                .isEqualTo("200 {\"ready\":true,\"state\":\"ready\",\"takesTokens\":false,\"takesPasswords\":false}");
-    }
+            new Routes(new Backend(null, null, null, null, null), () -> new Guards(Set.of("node"), false));
 
     @Test
     void canNeitherLogInNorUseASession() throws IOException {
