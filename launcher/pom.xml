@@ -10,10 +10,6 @@
   <artifactId>launcher</artifactId>
   <description>Starts the bundles of a distribution as one process, and packs that distribution.</description>
 
-  <properties>
-    <jline.version>3.30.6</jline.version>
-  </properties>
-
   <dependencies>
     <!-- lib/: the class path of the process -->
     <dependency>

@@ -182,7 +182,8 @@ class HttpListenerTest {
     }
 
     private Socket send(String text) throws IOException {
-        Socket client = new Socket(listener.address().getHost(), listener.address().getPort());
+        Socket client =
+                new Socket(listener.address().getHost(), listener.address().getPort());
         clients.add(client);
         client.setSoTimeout(READ_LIMIT_MS);
         client.getOutputStream().write(text.getBytes(US_ASCII));
