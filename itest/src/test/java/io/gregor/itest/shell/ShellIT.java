@@ -160,8 +160,8 @@ class ShellIT {
         }
         assertThat(call("shell:complete con"))
                 .isEqualTo(
-                        "config:reload\nconfig:rollout\nconfig:set\nconfig:show\nconfig:unset\nconnection:kill\nconnection:list\n\0"
-                                + "0");
+                        "config:reload\nconfig:rollout\nconfig:set\nconfig:show\nconfig:unset\nconnection:kill\nconnection:list\n"
+                                + "console:open\n\0" + "0");
     }
 
     @Test
