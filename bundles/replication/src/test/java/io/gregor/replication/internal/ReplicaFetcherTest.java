@@ -12,6 +12,7 @@ import io.gregor.replication.internal.fetcher.FetchStatus.Condition;
 import io.gregor.replication.internal.fetcher.PartitionFetchState;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,6 +135,23 @@ class ReplicaFetcherTest extends FetcherFixture {
 
         assertThat(content(follower, A)).isEqualTo("5a 5b 5c");
         assertThat(follower.log(A).numberOfSegments()).isEqualTo(3);
+    }
+
+    @Test
+    void continuesBehindTheIntactBatchesOfSuchAResponse() {
+        produce(A, "abc");
+        follower.configure(A, Map.of("internal.segment.bytes", "100"));
+        follow(A);
+        wire.whileInFlight(response -> {
+            ByteBuffer bytes = ((MemoryRecords) first(response).records()).buffer();
+            bytes.put(bytes.limit() - 2, (byte) 'x');
+        });
+        fetch(1);
+
+        clock.advanceMs(20);
+        fetch(1);
+
+        assertThat(content(follower, A)).isEqualTo("5a 5b 5c");
     }
 
     @Test

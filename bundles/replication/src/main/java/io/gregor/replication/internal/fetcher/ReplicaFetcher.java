@@ -213,7 +213,12 @@ public final class ReplicaFetcher implements AutoCloseable {
 
     private void append(PartitionFetchState state, PartitionData data) {
         MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(data);
-        state.log().append(state.position().endOffset(), records, data.highWatermark(), data.logStartOffset());
+        try {
+            state.log().append(state.position().endOffset(), records, data.highWatermark(), data.logStartOffset());
+        } catch (CorruptRecordException | InvalidRecordException afterIntactBatches) {
+            state.refresh();
+            throw afterIntactBatches;
+        }
         if (!state.refresh() && records.validBytes() > 0) {
             throw new InvalidRecordException("the leader sent records of a later leader epoch");
         }
