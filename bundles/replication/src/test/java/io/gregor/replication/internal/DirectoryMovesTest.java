@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,21 @@ class DirectoryMovesTest {
 
         assertThat(broker.replicas.moves().moves()).isEmpty();
         assertThat(broker.produceError(ONE, ALONE, records("c"))).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+    }
+
+    @Test
+    void theControllerLearnsThatThePartitionIsStillInAFailedSource() {
+        Uuid source = broker.directoryId(from);
+        alter(HERE, to);
+        broker.sent(AssignReplicasToDirsRequest.class);
+        await().until(() -> state().equals("ASSIGNING"));
+
+        broker.failDirectory(from.endsWith("0") ? 0 : 1);
+
+        await().untilAsserted(() -> {
+            confirmAll();
+            assertThat(sent).containsSubsequence(broker.directoryId(to), source);
+        });
     }
 
     @Test

@@ -43,8 +43,9 @@ public final class DirectoryMove {
     private final Object step = new Object();
     private volatile State state = State.COPYING;
 
+    /** The source's directory, once the target has been sent to the controller in its place. */
     @GuardedBy("step")
-    private boolean isAssignmentSent;
+    private @Nullable Uuid replacedDirectory;
 
     @GuardedBy("step")
     private long assignmentSentNs;
@@ -190,7 +191,10 @@ public final class DirectoryMove {
             return;
         }
         state = State.ASSIGNING;
-        isAssignmentSent = true;
+        replacedDirectory = partition
+                .unifiedLog()
+                .flatMap(source -> logs.directoryId(source.parentDir()))
+                .orElse(replacedDirectory);
         assignmentSentNs = partition.broker().time().nanoseconds();
         assignments.sendAssignment(id(), target, "Future replica promotion", () -> {
             confirmed();
@@ -269,7 +273,7 @@ public final class DirectoryMove {
 
     /**
      * Cancels the move. Nothing is written to the future log after this returns. If the target directory was sent to
-     * the controller, sends the current directory again.
+     * the controller, sends the current directory again. If that one has failed, the controller elects another leader.
      *
      * @return false if the move had already completed or been cancelled
      */
@@ -279,12 +283,6 @@ public final class DirectoryMove {
                 return false;
             }
             finish(State.CANCELLED);
-            UnifiedLog source = partition.log();
-            if (isAssignmentSent && source != null) {
-                logs.directoryId(source.parentDir())
-                        .ifPresent(current -> assignments.sendAssignment(
-                                id(), current, "Reverting reassignment for canceled future replica", () -> {}));
-            }
         }
         partition.broker().purgatories().lowWatermarkMoved(partition.key());
         return true;
@@ -294,6 +292,11 @@ public final class DirectoryMove {
     private void finish(State last) {
         partition.setFutureLog(null);
         state = last;
+        boolean isDeleted = partition.log() == null && !partition.isOffline();
+        if (last == State.CANCELLED && replacedDirectory != null && !isDeleted) {
+            assignments.sendAssignment(
+                    id(), replacedDirectory, "Reverting reassignment for canceled future replica", () -> {});
+        }
     }
 
     private TopicIdPartition id() {
