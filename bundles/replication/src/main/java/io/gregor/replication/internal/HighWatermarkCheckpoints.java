@@ -18,6 +18,7 @@ import org.apache.kafka.storage.internals.checkpoint.LazyOffsetCheckpoints;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpointFile;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpoints;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,13 +67,17 @@ final class HighWatermarkCheckpoints {
         Map<String, Map<TopicPartition, Long>> current = new HashMap<>();
         files.keySet().forEach(directory -> current.put(directory, new HashMap<>()));
         for (Partition partition : partitions.all()) {
-            UnifiedLog log = partition.log();
-            Map<TopicPartition, Long> marks = log == null ? null : current.get(log.parentDir());
-            if (log != null && marks != null) {
-                marks.put(partition.topicPartition(), log.highWatermark());
-            }
+            add(partition.futureLog(), current);
+            add(partition.log(), current);
         }
         return current;
+    }
+
+    private static void add(@Nullable UnifiedLog log, Map<String, Map<TopicPartition, Long>> byDirectory) {
+        Map<TopicPartition, Long> marks = log == null ? null : byDirectory.get(log.parentDir());
+        if (log != null && marks != null) {
+            marks.put(log.topicPartition(), log.highWatermark());
+        }
     }
 
     @GuardedBy("writing")

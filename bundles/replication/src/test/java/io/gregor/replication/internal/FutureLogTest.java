@@ -30,6 +30,7 @@ import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,35 @@ class FutureLogTest extends ReplicaManagerFixture {
 
         assertThat(copied()).isEqualTo("xyz");
         assertThat(futureLog.logStartOffset()).isEqualTo(start);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void waitsForTheNextRecordOfALogThatEndsInAGap() throws IOException {
+        beginMove(FOLLOWED);
+        replicate(3, "a");
+        broker.log(FOLLOWED).appendAsFollower(batch(10, 3, (byte) 'b'), EPOCH);
+        FollowerLog.grant(partition).truncateTo(5);
+        copy();
+
+        copy();
+        replicate(3, "c");
+        copy();
+
+        assertThat(copied()).isEqualTo("ac");
+    }
+
+    @Test
+    void copiesAgainWhatAPowerFailureHasTakenFromARolledSegment() throws IOException {
+        beginMove(FOLLOWED);
+        replicate(3, "abc");
+        futureLog.appendAsFollower(batch(0, 3, (byte) 'a'), EPOCH);
+        futureLog.roll(Optional.of(2L));
+        futureLog.appendAsFollower(batch(2, 3, (byte) 'c'), EPOCH);
+
+        copy();
+
+        assertThat(copied()).isEqualTo("abc");
     }
 
     @Test
@@ -191,10 +221,13 @@ class FutureLogTest extends ReplicaManagerFixture {
     private void replicate(int leaderEpoch, String letters) {
         UnifiedLog log = broker.log(FOLLOWED);
         for (byte letter : letters.getBytes(StandardCharsets.UTF_8)) {
-            SimpleRecord record = new SimpleRecord(TestRecords.START_MS, new byte[] {letter});
-            log.appendAsFollower(
-                    MemoryRecords.withRecords(log.logEndOffset(), Compression.NONE, leaderEpoch, record), EPOCH);
+            log.appendAsFollower(batch(log.logEndOffset(), leaderEpoch, letter), EPOCH);
         }
+    }
+
+    private static MemoryRecords batch(long offset, int leaderEpoch, byte letter) {
+        SimpleRecord record = new SimpleRecord(TestRecords.START_MS, new byte[] {letter});
+        return MemoryRecords.withRecords(offset, Compression.NONE, leaderEpoch, record);
     }
 
     private void copy() {

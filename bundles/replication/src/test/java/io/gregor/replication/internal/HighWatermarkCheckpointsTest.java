@@ -53,6 +53,16 @@ class HighWatermarkCheckpointsTest {
     }
 
     @Test
+    void theTargetOfAMoveHasTheHighWatermarkBeforeItServes() {
+        Path target = home.resolve(directory.endsWith("logs0") ? "logs1" : "logs0");
+
+        broker.replicas.moves().alter(Map.of(ALONE.topicPartition(), target.toString()));
+
+        await().untilAsserted(() ->
+                assertThat(target.resolve(file.getFileName())).content().contains("alone 0 2"));
+    }
+
+    @Test
     void nothingIsWrittenWhileNothingChanges() throws Exception {
         FileTime old = FileTime.fromMillis(1_000);
         Files.setLastModifiedTime(file, old);

@@ -2,6 +2,7 @@ package io.gregor.replication.internal.logdir;
 
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.ProducerSnapshots;
+import io.gregor.replication.internal.partition.SegmentGaps;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ public final class FutureLogCopier {
      * Appends the next records of the source. The caller holds the partition's read or write lock.
      *
      * @param maxBytes 0 appends nothing, and only applies truncations and the log start offset
-     * @return the bytes appended; 0 if both logs have the same end offset
+     * @return the bytes appended; 0 if the source has no further batch
      */
     int copy(UnifiedLog source, CopyBuffer buffer, int maxBytes) throws IOException {
         maybeTruncate(source);
@@ -50,10 +51,7 @@ public final class FutureLogCopier {
         if (futureLog.logEndOffset() < source.logStartOffset()) {
             startOver(source);
         }
-        int copied = 0;
-        while (maxBytes > 0 && copied == 0 && futureLog.logEndOffset() < source.logEndOffset()) {
-            copied = append(source, leaderEpoch, buffer, maxBytes);
-        }
+        int copied = append(source, leaderEpoch, buffer, maxBytes);
         isOnActiveSegment = futureLog.logEndOffset() >= source.activeSegment().baseOffset();
         futureLog.updateHighWatermark(source.highWatermark());
         if (source.logStartOffset() <= futureLog.highWatermark()) {
@@ -63,8 +61,11 @@ public final class FutureLogCopier {
         return copied;
     }
 
-    /** Returns the bytes appended; 0 if the next records were deleted before the read, for example by retention. */
+    /** Starts over if the next records are deleted before the read, for example by retention. */
     private int append(UnifiedLog source, int leaderEpoch, CopyBuffer buffer, int maxBytes) throws IOException {
+        if (maxBytes == 0 || futureLog.logEndOffset() >= source.logEndOffset()) {
+            return 0;
+        }
         int atMost = Math.min(maxBytes, futureLog.config().segmentSize());
         MemoryRecords records;
         try {
@@ -74,7 +75,7 @@ public final class FutureLogCopier {
                 throw gone;
             }
             startOver(source);
-            return 0;
+            return append(source, leaderEpoch, buffer, maxBytes);
         }
         RecordBatch first = records.firstBatch();
         if (first != null && first.baseOffset() < futureLog.logEndOffset() && futureLog.size() == 0) {
@@ -143,6 +144,9 @@ public final class FutureLogCopier {
         int leaderEpoch = partition.leadership().leaderEpoch();
         if (comparedInEpoch == leaderEpoch && comparedAtTruncations == partition.truncations()) {
             return;
+        }
+        if (comparedInEpoch == NEVER) {
+            SegmentGaps.first(futureLog).ifPresent(futureLog::truncateTo);
         }
         if (source.logStartOffset() < futureLog.logStartOffset()) {
             startOver(source);

@@ -9,6 +9,8 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.storage.log.UnexpectedAppendOffsetException;
 import org.apache.kafka.storage.internals.log.EpochEntry;
 import org.apache.kafka.storage.internals.log.LogManager;
@@ -64,6 +66,25 @@ public final class FollowerLog {
     /** Revokes the partition's permission. Waits for an operation in progress, but never for the network. */
     public static void revoke(Partition partition) {
         partition.setFollowerLog(null);
+    }
+
+    /**
+     * Truncates a log that was just loaded at its first {@link SegmentGaps gap}, so that it fetches from there. A replica
+     * that may be elected keeps everything: it has not lost power, and may have the only copy (KIP-966).
+     */
+    static void dropBehindGap(Partition partition, PartitionRegistration registration) {
+        int broker = partition.broker().id();
+        if (Replicas.contains(registration.isr, broker) || Replicas.contains(registration.elr, broker)) {
+            return;
+        }
+        FollowerLog log = grant(partition);
+        log.locked(partition.readLock(), SegmentGaps::first).ifPresent(gap -> {
+            LOGGER.warn(
+                    "records are missing behind the recovery point, and are fetched again: partition={} offset={}",
+                    partition.topicPartition(),
+                    gap);
+            log.rewrite(any -> log.cut(any, gap));
+        });
     }
 
     public Partition partition() {
@@ -186,9 +207,13 @@ public final class FollowerLog {
                             log.logEndOffset(),
                             offset,
                             log.highWatermark());
-            logs().truncateTo(Map.of(partition.topicPartition(), offset), false);
-            return log;
+            return cut(log, offset);
         });
+    }
+
+    private UnifiedLog cut(UnifiedLog log, long offset) {
+        logs().truncateTo(Map.of(partition.topicPartition(), offset), false);
+        return log;
     }
 
     /** Removes all records. The log start offset, the high watermark and the log end offset move to the offset. */

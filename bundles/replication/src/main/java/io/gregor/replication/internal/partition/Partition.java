@@ -42,6 +42,9 @@ public final class Partition implements TopicPartitionLog {
     /** Guarded by the read-write lock. */
     private long truncations;
 
+    /** Whether a leader, this broker or another, was known since the log was opened. Guarded by the write lock. */
+    private boolean hasHadLeader;
+
     private volatile Leadership leadership = Leadership.UNKNOWN;
     private volatile @Nullable UnifiedLog log;
     private volatile @Nullable UnifiedLog futureLog;
@@ -194,6 +197,7 @@ public final class Partition implements TopicPartitionLog {
                 return false;
             }
             failed = false;
+            hasHadLeader = true;
             isNewLeader = !leadership.isLocal();
             replicas.lead(registration);
             UnifiedLog leaderLog = ensureLog(isNew, checkpoints, directory);
@@ -232,6 +236,10 @@ public final class Partition implements TopicPartitionLog {
             leadership = Leadership.follower(registration);
             replicas.follow(registration);
             UnifiedLog own = ensureLog(isNew, checkpoints, directory);
+            if (!hasHadLeader && registration.hasLeader()) {
+                FollowerLog.dropBehindGap(this, registration);
+                hasHadLeader = true;
+            }
             if (isNewEpoch) {
                 LOGGER.info(
                         "follower starts: partition={} topicId={} leader={} leaderEpoch={} partitionEpoch={} offset={} highWatermark={}",
@@ -290,6 +298,11 @@ public final class Partition implements TopicPartitionLog {
     public void replaceLog(UnifiedLog promoted) {
         promoted.setLogOffsetsListener(listeners);
         log = promoted;
+    }
+
+    /** The log that a move is copying to. */
+    public @Nullable UnifiedLog futureLog() {
+        return futureLog;
     }
 
     /** Sets the log that a move is copying to; null when the move has finished. */
