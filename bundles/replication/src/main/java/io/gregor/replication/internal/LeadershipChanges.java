@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -57,6 +58,9 @@ final class LeadershipChanges implements AutoCloseable {
     @GuardedBy("lock")
     private final LogAdmission admission;
 
+    @GuardedBy("lock")
+    private boolean isFirstDelta = true;
+
     LeadershipChanges(
             BrokerContext broker,
             Partitions partitions,
@@ -82,6 +86,10 @@ final class LeadershipChanges implements AutoCloseable {
     void apply(TopicsDelta delta) {
         LocalReplicaChanges changes = delta.localChanges(broker.id());
         synchronized (lock) {
+            if (isFirstDelta) {
+                isFirstDelta = false;
+                deleteLogs(unassignedLogs(changes));
+            }
             delete(changes.deletes(), delta);
             admission.decide(changes);
             if (!changes.leaders().isEmpty() || !changes.followers().isEmpty()) {
@@ -286,15 +294,31 @@ final class LeadershipChanges implements AutoCloseable {
                 broker.logs().topicStats().removeMetrics(topic);
             }
         }
+        deleteLogs(deleted);
+        if (remote != null) {
+            remote.stop(tiered);
+        }
+    }
+
+    /** The first delta has all replicas, but not the deletions since the image with which the logs were loaded. */
+    private Set<TopicPartition> unassignedLogs(LocalReplicaChanges all) {
+        return broker.logs().manager().allLogs().stream()
+                .filter(log -> {
+                    PartitionInfo assigned = all.leaders()
+                            .getOrDefault(log.topicPartition(), all.followers().get(log.topicPartition()));
+                    return assigned == null || !log.topicId().equals(Optional.of(assigned.topicId()));
+                })
+                .map(UnifiedLog::topicPartition)
+                .collect(Collectors.toSet());
+    }
+
+    private void deleteLogs(Set<TopicPartition> deleted) {
         broker.logs()
                 .manager()
                 .asyncDelete(
                         new HashSet<>(deleted),
                         false,
                         (partition, fault) -> LOGGER.error("log could not be deleted: partition={}", partition, fault));
-        if (remote != null) {
-            remote.stop(tiered);
-        }
     }
 
     @Override

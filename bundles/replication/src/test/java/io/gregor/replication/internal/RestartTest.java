@@ -1,5 +1,6 @@
 package io.gregor.replication.internal;
 
+import static io.gregor.replication.internal.MetadataRecords.change;
 import static io.gregor.replication.internal.MetadataRecords.partition;
 import static io.gregor.replication.internal.MetadataRecords.topic;
 import static io.gregor.replication.internal.TestBroker.from;
@@ -9,6 +10,7 @@ import static io.gregor.replication.internal.TestRecords.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -88,6 +90,83 @@ class RestartTest {
             assertThat(broker.produceError(ALL, ALONE, idempotent(9, 1, "d"))).isEqualTo(Errors.NONE);
             assertThat(broker.fetch(from(ALONE, 0)).highWatermark).isEqualTo(4);
         }
+    }
+
+    @Test
+    void deletesLogsThatHaveLostTheirTopicSinceTheyWereLoaded() throws Exception {
+        try (TestBroker broker = new TestBroker(home, 1, METADATA)) {
+            broker.produce(ALL, ALONE, records("a"));
+        }
+        TopicIdPartition again = new TopicIdPartition(Uuid.randomUuid(), ALONE.topicPartition());
+
+        try (TestBroker broker = new TestBroker(home, 1, topic(again), partition(again, List.of(1), List.of(1)))) {
+            assertThat(broker.produceError(ALL, again, records("b"))).isEqualTo(Errors.NONE);
+            assertThat(values(broker.fetch(from(again, 0)))).containsExactly("b");
+            assertThat(home.resolve("logs0/followed-0")).doesNotExist();
+        }
+    }
+
+    @Test
+    void aFollowerDropsWhatLiesBehindRecordsThatAPowerFailureHasTaken() throws Exception {
+        loseTheEndOfARolledSegment();
+
+        try (TestBroker broker = restartWith(partition(ALONE, List.of(2, 1), List.of(2)))) {
+            assertThat(broker.log(ALONE).logEndOffset()).isOne();
+        }
+    }
+
+    @Test
+    void aReplicaKeepsWhatLiesBehindAGapUntilAnotherOneLeads() throws Exception {
+        loseTheEndOfARolledSegment();
+
+        try (TestBroker broker =
+                restartWith(partition(ALONE, List.of(2, 1), List.of(2)).setLeader(-1))) {
+            assertThat(broker.log(ALONE).logEndOffset()).isEqualTo(3);
+
+            broker.apply(change(ALONE).setLeader(2));
+            assertThat(broker.log(ALONE).logEndOffset()).isOne();
+        }
+    }
+
+    @Test
+    void aReplicaThatMayBeElectedKeepsWhatLiesBehindAGap() throws Exception {
+        loseTheEndOfARolledSegment();
+
+        try (TestBroker broker = restartWith(partition(ALONE, List.of(2, 1), List.of(2, 1)))) {
+            assertThat(broker.log(ALONE).logEndOffset()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aLeaderKeepsWhatLiesBehindAGapAlsoAsAFollower() throws Exception {
+        loseTheEndOfARolledSegment();
+
+        try (TestBroker broker = restartWith(partition(ALONE, List.of(1, 2), List.of(1)))) {
+            broker.apply(change(ALONE).setLeader(2).setIsr(List.of(2)));
+
+            assertThat(broker.log(ALONE).logEndOffset()).isEqualTo(3);
+        }
+    }
+
+    /** Leaves a log with the offsets 0 and 2, of which nothing is known to be flushed. */
+    private void loseTheEndOfARolledSegment() throws Exception {
+        long keptBytes;
+        try (TestBroker broker = new TestBroker(home, 1, METADATA)) {
+            broker.produce(ALL, ALONE, records("a"));
+            keptBytes = broker.log(ALONE).size();
+            broker.fillSegment(ALONE, "b");
+            broker.produce(ALL, ALONE, records("c"));
+            copy(home, crashed);
+        }
+        Files.deleteIfExists(crashed.resolve("logs0/recovery-point-offset-checkpoint"));
+        Path segment = crashed.resolve("logs0/alone-0/00000000000000000000.log");
+        try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+            file.truncate(keptBytes);
+        }
+    }
+
+    private TestBroker restartWith(ApiMessage partition) throws Exception {
+        return new TestBroker(crashed, 1, topic(ALONE), partition);
     }
 
     /**
