@@ -17,6 +17,7 @@ import io.gregor.internal.registration.RegistrationChannel;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.transport.BoundListeners;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.raft.KRaftConfigs;
 import org.apache.kafka.server.BrokerFeatures;
@@ -112,7 +115,8 @@ public final class Registration {
         this.directories = directories;
         this.channel = new RegistrationChannel(
                 channels.channel("heartbeat", values.brokerHeartbeatIntervalMs()),
-                new BrokerRegistrationRewriter(() -> directories.ids().values()));
+                new BrokerRegistrationRewriter(
+                        () -> directories.ids().values(), () -> registeredDirectories(applied, config.nodeId())));
         this.lifecycle = EngineThread.call(() -> new BrokerLifecycleManager(
                 values,
                 Time.SYSTEM,
@@ -286,6 +290,11 @@ public final class Registration {
 
     private long directoryFailureTimeoutMs() {
         return values.getLong(ServerLogConfigs.LOG_DIR_FAILURE_TIMEOUT_MS_CONFIG);
+    }
+
+    private static List<Uuid> registeredDirectories(KRaftMetadataCache applied, int brokerId) {
+        BrokerRegistration registered = applied.currentImage().cluster().broker(brokerId);
+        return registered == null ? List.of() : registered.directories();
     }
 
     /** Returns false before the first image, when the metadata version is unknown. */

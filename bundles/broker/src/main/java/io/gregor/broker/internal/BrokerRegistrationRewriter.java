@@ -2,6 +2,7 @@ package io.gregor.broker.internal;
 
 import io.gregor.internal.registration.RegistrationChannel;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -14,11 +15,15 @@ import org.apache.kafka.metadata.ListenerInfo;
 /**
  * Rewrites a broker's registration requests with the current listeners and the online log directories. Kafka's
  * lifecycle manager always lists the directories that it started with, which would bring a failed one back online in
- * the metadata. Immutable.
+ * the metadata. A failed one stays until the controller knows of its failure, because a heartbeat moves leaders only
+ * out of a registered directory. Immutable.
  *
  * @param onlineDirectories the ids of the log directories that are online
+ * @param registeredDirectories the ids in this broker's registration in the metadata
  */
-public record BrokerRegistrationRewriter(Supplier<? extends Collection<Uuid>> onlineDirectories)
+public record BrokerRegistrationRewriter(
+        Supplier<? extends Collection<Uuid>> onlineDirectories,
+        Supplier<? extends Collection<Uuid>> registeredDirectories)
         implements RegistrationChannel.Rewriter {
     @Override
     public Optional<AbstractRequest.Builder<?>> withListeners(
@@ -26,10 +31,11 @@ public record BrokerRegistrationRewriter(Supplier<? extends Collection<Uuid>> on
         if (!(request instanceof BrokerRegistrationRequest.Builder registration)) {
             return Optional.empty();
         }
-        Set<Uuid> online = Set.copyOf(onlineDirectories.get());
+        Set<Uuid> kept = new HashSet<>(onlineDirectories.get());
+        kept.addAll(registeredDirectories.get());
         BrokerRegistrationRequestData now = registration.build().data().duplicate();
         now.setListeners(listeners.toBrokerRegistrationRequest());
-        now.setLogDirs(now.logDirs().stream().filter(online::contains).toList());
+        now.setLogDirs(now.logDirs().stream().filter(kept::contains).toList());
         return Optional.of(new BrokerRegistrationRequest.Builder(now));
     }
 }

@@ -21,7 +21,18 @@ class BrokerRegistrationRewriterTest {
     private static final ListenerInfo LISTENERS =
             ListenerInfo.create(List.of(new Endpoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "host", 9093)));
 
-    private final BrokerRegistrationRewriter rewriter = new BrokerRegistrationRewriter(() -> List.of(GOOD));
+    private final BrokerRegistrationRewriter rewriter = new BrokerRegistrationRewriter(() -> List.of(GOOD), List::of);
+
+    @Test
+    void keepsAFailedDirectoryUntilTheControllerHasMovedItsLeaders() {
+        var kafkas = new BrokerRegistrationRequestData().setLogDirs(List.of(GOOD, FAILED));
+
+        var withListeners = new BrokerRegistrationRewriter(() -> List.of(GOOD), () -> List.of(GOOD, FAILED))
+                .withListeners(new BrokerRegistrationRequest.Builder(kafkas), LISTENERS);
+
+        var request = (BrokerRegistrationRequest) withListeners.orElseThrow().build();
+        assertThat(request.data().logDirs()).containsExactly(GOOD, FAILED);
+    }
 
     @Test
     void changesTheListenersAndLeavesFailedDirectoriesOut() {
