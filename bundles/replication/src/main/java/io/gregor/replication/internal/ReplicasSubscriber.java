@@ -27,17 +27,18 @@ public final class ReplicasSubscriber implements MetadataSubscriber {
     @Override
     public void follow(MetadataDelta delta, MetadataImage image) {
         view.apply(delta, image);
-        if (delta.topicsDelta() != null) {
-            replicas.apply(delta.topicsDelta());
-        }
-        if (delta.clusterDelta() != null) {
-            replicas.brokersChanged();
-        }
+        // first, because a partition's change would hide a new setting from the topic's other partitions
         if (delta.configsDelta() != null) {
             replicas.settingsChanged(delta.configsDelta().changes().keySet().stream()
                     .filter(changed -> changed.type() == ConfigResource.Type.TOPIC)
                     .map(ConfigResource::name)
                     .collect(Collectors.toSet()));
+        }
+        if (delta.topicsDelta() != null) {
+            replicas.apply(delta.topicsDelta());
+        }
+        if (delta.clusterDelta() != null) {
+            replicas.brokersChanged();
         }
     }
 }

@@ -83,6 +83,16 @@ class RemoteLogNotifierTest {
     }
 
     @Test
+    void tieringBeginsForAllPartitionsAlthoughOneOfThemChangesInTheSameDelta() {
+        TopicIdPartition second = new TopicIdPartition(OTHER.topicId(), 1, OTHER.topic());
+        broker.apply(topic(OTHER), partition(OTHER, List.of(1), List.of(1)), partition(second, List.of(1), List.of(1)));
+
+        broker.configure(OTHER, TIERED, List.of(change(OTHER).setLeader(1)));
+
+        assertThat(String.join(" ", broker.remote().metadata.notifications)).contains("other-0", "other-1");
+    }
+
+    @Test
     void aDeletedTopicTakesItsRemoteSegmentsAlong() {
         broker.tier(PARTITION, "a", "b");
 

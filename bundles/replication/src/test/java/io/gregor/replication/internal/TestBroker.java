@@ -2,6 +2,7 @@ package io.gregor.replication.internal;
 
 import static org.awaitility.Awaitility.await;
 
+import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
@@ -9,6 +10,7 @@ import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.fetcher.LeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.status.ClusterReplicas;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import java.io.File;
@@ -25,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -162,11 +163,23 @@ final class TestBroker implements AutoCloseable {
 
     /** Changes a topic's settings in the order of the metadata subscribers: logs first, then replicas. */
     void configure(TopicIdPartition partition, Map<String, String> settings) {
+        configure(partition, settings, List.of());
+    }
+
+    /** The same, in one delta with other changes. */
+    void configure(TopicIdPartition partition, Map<String, String> settings, List<ApiMessage> others) {
         Properties changed = new Properties();
         changed.putAll(settings);
         manager.updateTopicConfig(
                 partition.topic(), changed, true, log(partition).remoteLogEnabled());
-        replicas.settingsChanged(Set.of(partition.topic()));
+        List<ApiMessage> records = new ArrayList<>(others);
+        settings.forEach((key, value) -> records.add(MetadataRecords.setting(partition, key, value)));
+        MetadataDelta delta = delta(records.toArray(ApiMessage[]::new));
+        image = delta.apply(MetadataProvenance.EMPTY);
+        metadata.setImage(image);
+        BrokerClients none = Fake.of(BrokerClients.class, (proxy, method, arguments) -> null);
+        var view = new ClusterReplicas(FakeNodeConfig.of(Map.of()), none, replicas.partitions(), replicas.fetchers());
+        new ReplicasSubscriber(replicas, view).follow(delta, image);
     }
 
     private Logs logs() {
