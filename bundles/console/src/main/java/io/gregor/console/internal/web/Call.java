@@ -1,6 +1,7 @@
 package io.gregor.console.internal.web;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /** One HTTP request and its response. Owned by the thread of that request. */
 final class Call {
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     static final int OK = 200;
 
     private static final String JSON_TYPE = "application/json";
