@@ -22,8 +22,8 @@ import org.osgi.framework.Version;
  */
 public final class PlainManifest {
     private static final String VERSION = "v?(\\d{1,9}(?:\\.\\d{1,9}){0,2})(?:[-.+_](.*))?";
-    private static final Pattern VERSION_ALONE = Pattern.compile(VERSION);
-    private static final Pattern NAME_AND_VERSION = Pattern.compile("(.+?)-(" + VERSION + ")");
+    private static final Pattern VERSION_ALONE = Pattern.compile(VERSION, Pattern.DOTALL);
+    private static final Pattern NAME_AND_VERSION = Pattern.compile("(.+?)-(" + VERSION + ")", Pattern.DOTALL);
 
     private PlainManifest() {}
 
