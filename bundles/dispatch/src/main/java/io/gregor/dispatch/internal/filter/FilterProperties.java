@@ -127,10 +127,11 @@ final class FilterProperties {
     }
 
     private long number(String name, long otherwise, long most) {
-        Object value = reference.getProperty(name);
-        if (value == null) {
+        List<Object> values = values(name);
+        if (values.isEmpty()) {
             return otherwise;
         }
+        Object value = values.size() == 1 ? values.get(0) : values;
         Long number = number(value);
         if (number == null || number < 1 || number > most) {
             wrong(

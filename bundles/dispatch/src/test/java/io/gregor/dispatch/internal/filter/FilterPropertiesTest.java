@@ -73,6 +73,13 @@ class FilterPropertiesTest {
     }
 
     @Test
+    void severalValuesForOneNumberAreShown() {
+        properties.put("filter.faults", new int[] {1, 2});
+
+        assertThat(read().wrong()).startsWith("filter.faults=[1, 2] must be a whole number");
+    }
+
+    @Test
     void withoutAKeyThereIsNothingToSee() {
         properties.remove("api.key");
 
