@@ -29,7 +29,7 @@ public final class Json {
     }
 
     private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
-        if (value == null || (value instanceof Double number && !Double.isFinite(number))) {
+        if (value == null || (value instanceof Number number && !Double.isFinite(number.doubleValue()))) {
             out.writeNull();
         } else if (value instanceof Cell cell) {
             write(out, cell.value());
