@@ -48,8 +48,8 @@ record StartArguments(Path home, Path config, List<String> overrides, boolean is
                 }
                 default -> {
                     if (argument.startsWith("-") || config != null) {
-                        throw new StartRefusedException(
-                                "argument not understood: " + beginning(argument, "=") + "; see gregor start --help");
+                        throw new StartRefusedException("argument not understood: "
+                                + beginning(argument, "[=\\p{Cntrl}]") + "; see gregor start --help");
                     }
                     config = Path.of(argument);
                 }
