@@ -14,6 +14,9 @@ import java.util.List;
 record Word(String text, int start, int end, boolean isOperator) {
     private static final String OPERATORS = ";|&()<>\n";
 
+    /** To Gogo, any other white space is a part of its word. */
+    private static final String BLANKS = " \t\r";
+
     /** Splits a line, which may end within quotes. */
     static List<Word> split(String line) {
         List<Word> words = new ArrayList<>();
@@ -23,7 +26,7 @@ record Word(String text, int start, int end, boolean isOperator) {
             if (OPERATORS.indexOf(letter) >= 0) {
                 words.add(new Word(String.valueOf(letter), at, at + 1, true));
                 at++;
-            } else if (Character.isWhitespace(letter)) {
+            } else if (BLANKS.indexOf(letter) >= 0) {
                 at++;
             } else {
                 Word word = read(line, at);
@@ -44,7 +47,7 @@ record Word(String text, int start, int end, boolean isOperator) {
                 text.append(line.charAt(++at));
             } else if (quote == 0 ? letter == '\'' || letter == '"' : letter == quote) {
                 quote = quote == 0 ? letter : 0;
-            } else if (quote == 0 && (Character.isWhitespace(letter) || OPERATORS.indexOf(letter) >= 0)) {
+            } else if (quote == 0 && (BLANKS.indexOf(letter) >= 0 || OPERATORS.indexOf(letter) >= 0)) {
                 break;
             } else {
                 text.append(letter);

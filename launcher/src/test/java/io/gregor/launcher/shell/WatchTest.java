@@ -30,6 +30,14 @@ class WatchTest {
     }
 
     @Test
+    void keepsAWideSpaceInAName() {
+        assertThat(Watch.find(List.of("group:lag a\u3000b --watch"))
+                        .orElseThrow()
+                        .asTyped())
+                .containsExactly("group:lag a\u3000b");
+    }
+
+    @Test
     void keepsTheQuotesOfALine() {
         assertThat(Watch.find(List.of("group:lag 'a; --watch  b' --watch"))
                         .orElseThrow()
