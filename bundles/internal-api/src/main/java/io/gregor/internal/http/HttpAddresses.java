@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Parses the entries of {@code gregor.http.listeners}. Immutable. Any thread may call it. */
 public final class HttpAddresses {
     private static final Pattern ENTRY =
-            Pattern.compile("(https?)://([^:/\\[]*|\\[.+]):(\\d{1,5})/?", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("(https?)://([^:/?#@\\[]*|\\[.+]):(\\d{1,5})/?", Pattern.CASE_INSENSITIVE);
     private static final int HIGHEST_PORT = 65_535;
 
     private HttpAddresses() {}

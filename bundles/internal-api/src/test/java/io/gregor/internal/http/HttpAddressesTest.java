@@ -25,6 +25,9 @@ class HttpAddressesTest {
                 "http://h:65536",
                 "http://h:1/a",
                 "http://a b:1",
+                "http://a?b:1",
+                "http://a#b:1",
+                "http://user@h:1",
                 "http://[x]:1")) {
             assertThatIllegalArgumentException().as(entry).isThrownBy(() -> HttpAddresses.parse(List.of(entry)));
         }
