@@ -1,5 +1,6 @@
 package io.gregor.itest.faults.run;
 
+import org.apache.kafka.common.internals.Topic;
 import io.gregor.itest.longrun.ReplicaComparison.Batch;
 import java.io.File;
 import java.io.IOException;
@@ -20,7 +21,10 @@ import org.apache.kafka.common.utils.Utils;
 record StoredPartition(TopicPartition partition, List<Path> logDirs, long startOffset, long highWatermark) {
     /** Returns the number of batches. Throws if replicas differ, are corrupt, or end below the high watermark. */
     long compare() {
-        long from = logDirs.stream().mapToLong(this::compactedUpTo).reduce(startOffset, Math::max);
+        boolean hasSnapshots = partition.equals(Topic.CLUSTER_METADATA_TOPIC_PARTITION);
+        long from = logDirs.stream()
+                .mapToLong(hasSnapshots ? this::deletedUpTo : this::compactedUpTo)
+                .reduce(startOffset, Math::max);
         List<Iterator<Batch>> replicas =
                 logDirs.stream().map(logDir -> batches(logDir, from)).toList();
         long count = 0;
@@ -52,10 +56,22 @@ record StoredPartition(TopicPartition partition, List<Path> logDirs, long startO
                 .orElse(0);
     }
 
-    private Iterator<Batch> batches(Path logDir, long from) {
+    /** Each node deletes the segments before its snapshot at its own time. */
+    private long deletedUpTo(Path logDir) {
+        return segments(logDir).stream()
+                .mapToLong(segment -> Long.parseLong(segment.getName().replace(".log", "")))
+                .findFirst()
+                .orElse(0);
+    }
+
+    private List<File> segments(Path logDir) {
         File[] segments =
                 logDir.resolve(partition.toString()).toFile().listFiles((parent, name) -> name.endsWith(".log"));
-        return Stream.ofNullable(segments).flatMap(Stream::of).sorted().toList().stream()
+        return Stream.ofNullable(segments).flatMap(Stream::of).sorted().toList();
+    }
+
+    private Iterator<Batch> batches(Path logDir, long from) {
+        return segments(logDir).stream()
                 .flatMap(segment -> batchesOfSegment(segment.toPath(), from).stream())
                 .iterator();
     }

@@ -1,5 +1,6 @@
 package io.gregor.itest.faults.run;
 
+import org.apache.kafka.common.internals.Topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,6 +61,18 @@ class StoredPartitionTest {
         Files.writeString(compacted.resolve("cleaner-offset-checkpoint"), "0\n1\nt 0 1\n");
 
         assertThat(compareTwoOffsets(replica("a", "b"), compacted)).isEqualTo(1);
+    }
+
+    @Test
+    void skipsWhatOneNodeHasReplacedByASnapshot() throws IOException {
+        TopicPartition metadata = Topic.CLUSTER_METADATA_TOPIC_PARTITION;
+        List<Path> logDirs = List.of(replica("a", "b"), replica("a", "b"));
+        Files.delete(logDirs.get(0).resolve("t-0/0.log"));
+        for (Path logDir : logDirs) {
+            Files.move(logDir.resolve("t-0"), logDir.resolve(metadata.toString()));
+        }
+
+        assertThat(new StoredPartition(metadata, logDirs, 0, 2).compare()).isEqualTo(1);
     }
 
     private static long compareTwoOffsets(Path... logDirs) {
