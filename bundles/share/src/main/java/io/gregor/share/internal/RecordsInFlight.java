@@ -166,6 +166,8 @@ final class RecordsInFlight {
         range.free(now, deliveryCount);
         if (!range.remainsInFlight() || range.last() < window.floor()) {
             ranges.remove(range);
+        } else {
+            window.dropAvailable(range.first(), window.floor() - 1);
         }
     }
 

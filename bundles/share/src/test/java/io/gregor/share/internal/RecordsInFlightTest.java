@@ -55,6 +55,29 @@ class RecordsInFlightTest extends RecordsInFlightFixture {
     }
 
     @Test
+    void continuesAtALogStartOffsetInsideAnExpiredRange() {
+        acquire("a", 100, 0, batch(0, 9));
+        records.window().moveStart(5);
+
+        records.expire(locks.get(0), LIMITS);
+
+        assertThat(records.window().next(LIMITS)).isEqualTo(5);
+        assertThat(records).hasToString("5..9 [5-9:AVAILABLEx1]");
+    }
+
+    @Test
+    void continuesAtALogStartOffsetThatMovesIntoARangeWhileItsReleaseIsWritten() {
+        acquire("a", 100, 0, batch(0, 9));
+        StateChange released = acknowledge("a", of(0, 9, RELEASE));
+        records.window().moveStart(5);
+
+        write(released);
+
+        assertThat(records.window().next(LIMITS)).isEqualTo(5);
+        assertThat(records).hasToString("5..9 [5-9:AVAILABLEx1]");
+    }
+
+    @Test
     void continuesAtTheLogStartOffsetWhenAllRecordsAreDeleted() {
         records.window().moveStart(50);
 
