@@ -74,7 +74,7 @@ public final class BatchVerification implements TransactionVerification {
         private final short producerEpoch;
         private final Map<TopicPartition, Integer> firstSequences;
         private final TransactionSupportedOperation operation;
-        private final long startMs = time.milliseconds();
+        private final long startMs = time.hiResClockMs();
         private final CompletableFuture<Verified> verified = new CompletableFuture<>();
 
         Call(
@@ -142,7 +142,7 @@ public final class BatchVerification implements TransactionVerification {
         private boolean isCompleting(Map<TopicPartition, Errors> refused) {
             return operation.supportsEpochBump
                     && refused.containsValue(Errors.CONCURRENT_TRANSACTIONS)
-                    && time.milliseconds() - startMs < retry.maxMs();
+                    && time.hiResClockMs() - startMs < retry.maxMs();
         }
     }
 

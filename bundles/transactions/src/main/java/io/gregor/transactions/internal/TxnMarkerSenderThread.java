@@ -60,7 +60,7 @@ public class TxnMarkerSenderThread extends InterBrokerSendThread implements Mark
 
     @Override
     public void later(long delayMs, Runnable work) {
-        arrivedRetries.add(new Retry(time.milliseconds() + delayMs, work));
+        arrivedRetries.add(new Retry(time.hiResClockMs() + delayMs, work));
         wakeup();
     }
 
@@ -68,14 +68,14 @@ public class TxnMarkerSenderThread extends InterBrokerSendThread implements Mark
     public void doWork() {
         takeRetries();
         Retry next = retries.peek();
-        pollOnce(next == null ? Long.MAX_VALUE : Math.max(0, next.dueMs() - time.milliseconds()));
+        pollOnce(next == null ? Long.MAX_VALUE : Math.max(0, next.dueMs() - time.hiResClockMs()));
     }
 
     private void takeRetries() {
         for (Retry retry = arrivedRetries.poll(); retry != null; retry = arrivedRetries.poll()) {
             retries.add(retry);
         }
-        long nowMs = time.milliseconds();
+        long nowMs = time.hiResClockMs();
         for (Retry due = retries.peek(); due != null && due.dueMs() <= nowMs; due = retries.peek()) {
             retries.poll();
             attempt(due.work());

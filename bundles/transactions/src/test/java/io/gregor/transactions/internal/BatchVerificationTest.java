@@ -47,6 +47,7 @@ class BatchVerificationTest {
     private final List<AppendCallback> requested = new ArrayList<>();
     private final List<Runnable> scheduled = new ArrayList<>();
     private long nowMs;
+    private long wallClockStepMs;
     private UnifiedLog log;
     private BatchVerification verification;
 
@@ -64,7 +65,10 @@ class BatchVerificationTest {
                 (id, producer, epoch, partitions, refused, operation) -> requested.add(refused),
                 settings,
                 TestLog.scheduler(scheduled),
-                Fake.of(Time.class, (proxy, method, arguments) -> nowMs),
+                Fake.of(
+                        Time.class,
+                        (proxy, method, arguments) ->
+                                method.getName().equals("milliseconds") ? nowMs + wallClockStepMs : nowMs),
                 RETRY);
     }
 
@@ -147,6 +151,17 @@ class BatchVerificationTest {
         assertThat(late.join().errors()).containsEntry(PARTITION, Errors.CONCURRENT_TRANSACTIONS);
         assertThat(old.join().errors()).containsEntry(PARTITION, Errors.CONCURRENT_TRANSACTIONS);
         assertThat(scheduled).isEmpty();
+    }
+
+    @Test
+    void aWallClockThatStepsBackDoesNotProlongTheRetries() {
+        CompletableFuture<Verified> late = verify(TransactionSupportedOperation.ADD_PARTITION, PARTITION);
+        nowMs = RETRY.maxMs();
+        wallClockStepMs = -500;
+
+        requested.get(0).complete(Map.of(PARTITION, Errors.CONCURRENT_TRANSACTIONS));
+
+        assertThat(late).isDone();
     }
 
     @Test

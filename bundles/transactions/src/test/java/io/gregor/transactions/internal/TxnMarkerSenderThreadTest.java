@@ -32,6 +32,7 @@ class TxnMarkerSenderThreadTest {
     private final List<Long> polls = new ArrayList<>();
     private int wakeups;
     private long nowMs = 1_000;
+    private long wallClockStepMs;
     private final TxnMarkerSenderThread markers = new TxnMarkerSenderThread(1, client(), 5_000, clock());
     private final List<Map<TopicPartition, Errors>> received = new ArrayList<>();
 
@@ -111,6 +112,20 @@ class TxnMarkerSenderThreadTest {
         assertThat(polls).containsExactly(Long.MAX_VALUE, 100L, 200L, Long.MAX_VALUE);
     }
 
+    @Test
+    void aWallClockThatStepsBackDelaysNoRetry() {
+        List<String> done = new ArrayList<>();
+        markers.later(100, () -> done.add("retry"));
+        wallClockStepMs = -500;
+
+        markers.doWork();
+        nowMs += 100;
+        markers.doWork();
+
+        assertThat(done).containsExactly("retry");
+        assertThat(polls).containsExactly(100L, Long.MAX_VALUE);
+    }
+
     private void send(Node node, long producer) {
         markers.send(node, marker(producer), received::add);
     }
@@ -165,6 +180,9 @@ class TxnMarkerSenderThreadTest {
     }
 
     private Time clock() {
-        return Fake.of(Time.class, (proxy, method, arguments) -> nowMs);
+        return Fake.of(
+                Time.class,
+                (proxy, method, arguments) ->
+                        method.getName().equals("milliseconds") ? nowMs + wallClockStepMs : nowMs);
     }
 }
