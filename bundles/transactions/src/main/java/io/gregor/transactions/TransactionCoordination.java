@@ -109,7 +109,7 @@ public final class TransactionCoordination {
                 feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, leaders.before(subscriber));
         EngineThread.run(channel::start);
-        RepeatingTask.every(settings.abortIntervalMs(), timer, stateManager::abortTimedOut);
+        RepeatingTask.every(settings.abortIntervalMs(), timer, () -> stateManager.abortTimedOut(this::newProducerId));
         RepeatingTask.every(settings.expiryIntervalMs(), timer, () -> stateManager.expire(settings.idExpirationMs()));
         subscription.start(registration::publish);
     }

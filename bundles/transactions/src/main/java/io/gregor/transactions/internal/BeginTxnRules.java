@@ -34,7 +34,10 @@ record BeginTxnRules(LongSupplier newProducerIds) {
             return TxnDecision.unchanged(Errors.PRODUCER_FENCED);
         }
         if (state == TransactionState.ONGOING) {
-            return new TxnDecision(Errors.CONCURRENT_TRANSACTIONS, transition.fence(server));
+            return new TxnDecision(Errors.CONCURRENT_TRANSACTIONS, transition.fence(server, newProducerIds));
+        }
+        if (expected.isPresent() && isFencedByExhaustedEpoch(current, expected.get().epoch)) {
+            return TxnDecision.unchanged(Errors.PRODUCER_FENCED);
         }
         return TxnDecision.to(nextEpoch(transition, timeoutMs, expected));
     }
@@ -47,12 +50,17 @@ record BeginTxnRules(LongSupplier newProducerIds) {
                         && TransactionMetadata.isEpochExhausted(expected.epoch));
     }
 
+    /** Kafka's {@link TransactionMetadata} checks the producer's epoch when it bumps it, but not for a new id. */
+    private static boolean isFencedByExhaustedEpoch(TxnTransitMetadata current, short epoch) {
+        return TransactionMetadata.isEpochExhausted(current.producerEpoch())
+                && epoch != current.producerEpoch()
+                && epoch != current.lastProducerEpoch();
+    }
+
     private TxnTransitMetadata nextEpoch(
             TxnTransition transition, int timeoutMs, Optional<ProducerIdAndEpoch> expected) {
         TransactionMetadata metadata = transition.metadata();
-        boolean isUsedUp = metadata.isProducerEpochExhausted()
-                && (expected.isEmpty() || expected.get().epoch == metadata.producerEpoch());
-        TxnTransitMetadata next = isUsedUp
+        TxnTransitMetadata next = metadata.isProducerEpochExhausted()
                 ? metadata.prepareProducerIdRotation(
                         newProducerIds.getAsLong(), timeoutMs, transition.nowMs(), expected.isPresent())
                 : metadata.prepareIncrementProducerEpoch(

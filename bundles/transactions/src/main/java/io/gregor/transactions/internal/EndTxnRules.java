@@ -70,20 +70,14 @@ record EndTxnRules(LongSupplier newProducerIds) {
             return TxnDecision.unchanged(Errors.PRODUCER_FENCED);
         }
         if (state == TransactionState.ONGOING) {
-            return TxnDecision.to(transition.end(result, client, nextProducerId(transition)));
+            return TxnDecision.to(transition.end(result, client, transition.nextProducerId(newProducerIds)));
         }
         if (isCompleted(state) && isRetry) {
             return TxnDecision.unchanged(state == completed(result) ? Errors.NONE : Errors.INVALID_TXN_STATE);
         }
         return result == TransactionResult.ABORT
-                ? TxnDecision.to(transition.end(result, client, nextProducerId(transition)))
+                ? TxnDecision.to(transition.end(result, client, transition.nextProducerId(newProducerIds)))
                 : TxnDecision.unchanged(Errors.INVALID_TXN_STATE);
-    }
-
-    private long nextProducerId(TxnTransition transition) {
-        return transition.metadata().isProducerEpochExhausted()
-                ? newProducerIds.getAsLong()
-                : RecordBatch.NO_PRODUCER_ID;
     }
 
     private static boolean isCompleted(TransactionState state) {

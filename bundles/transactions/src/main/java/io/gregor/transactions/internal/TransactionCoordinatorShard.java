@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataImage;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
@@ -17,6 +19,8 @@ import org.apache.kafka.server.common.TransactionVersion;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.apache.kafka.timeline.TimelineHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The transactions of one partition of {@code __transaction_state}. Each change is a record. Kafka's runtime applies
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * runtime's event of the partition.
  */
 public final class TransactionCoordinatorShard implements CoordinatorShard<TransactionRecord> {
+    private static final Logger LOGGER = LoggerFactory.getLogger(TransactionCoordinatorShard.class);
+
     private final int partition;
     private final IntSupplier coordinatorEpoch;
     private final Supplier<TransactionVersion> serverVersion;
@@ -117,16 +123,21 @@ public final class TransactionCoordinatorShard implements CoordinatorShard<Trans
     }
 
     /** Aborts the transactions that have timed out. Two-phase commits never time out (KIP-939). */
-    CoordinatorResult<List<PreparedTxn>, TransactionRecord> abortTimedOut(long nowMs) {
+    CoordinatorResult<List<PreparedTxn>, TransactionRecord> abortTimedOut(long nowMs, LongSupplier newProducerIds) {
         List<TransactionRecord> records = new ArrayList<>();
         List<PreparedTxn> preparedTxns = new ArrayList<>();
         for (Map.Entry<String, TxnTransitMetadata> entry : states.entrySet()) {
             TxnTransitMetadata state = entry.getValue();
             if (isTimedOut(state, nowMs)) {
                 String id = entry.getKey();
-                TxnTransitMetadata fenced = new TxnTransition(id, state, nowMs).fence(serverVersion.get());
-                records.add(written(id, fenced));
-                preparedTxns.add(preparedTxn(id, fenced));
+                try {
+                    TxnTransitMetadata fenced =
+                            new TxnTransition(id, state, nowMs).fence(serverVersion.get(), newProducerIds);
+                    records.add(written(id, fenced));
+                    preparedTxns.add(preparedTxn(id, fenced));
+                } catch (ApiException noProducerId) {
+                    LOGGER.debug("no producer id for an abort, will retry: transactionalId={}", id, noProducerId);
+                }
             }
         }
         return new CoordinatorResult<>(records, preparedTxns, null, true, false);

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotCoordinatorException;
@@ -151,13 +152,17 @@ public final class TransactionStateManager implements CoordinatorSubscriber.Coor
         return runtime.scheduleReadAllOperation(operationName, operation);
     }
 
-    /** Aborts the transactions that have timed out. */
-    public void abortTimedOut() {
+    /**
+     * Aborts the transactions that have timed out.
+     *
+     * @param newProducerIds allocates a producer id; if it throws, the abort that needs the id waits for the next call
+     */
+    public void abortTimedOut(LongSupplier newProducerIds) {
         runtime.activeCoordinators().forEach(partition -> {
             var unused = write(
                             "abort-timed-out-transactions",
                             partition,
-                            shard -> shard.abortTimedOut(time.milliseconds()))
+                            shard -> shard.abortTimedOut(time.milliseconds(), newProducerIds))
                     .whenComplete((preparedTxns, fault) -> {
                         if (fault != null) {
                             recoverAfter(partition.partition(), fault);

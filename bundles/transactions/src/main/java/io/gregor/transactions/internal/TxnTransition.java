@@ -2,6 +2,7 @@ package io.gregor.transactions.internal;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.TransactionResult;
@@ -66,8 +67,19 @@ record TxnTransition(String transactionalId, TxnTransitMetadata from, long nowMs
                         prepared(result), client, nextProducerId, nowMs, from.txnState() != TransactionState.ONGOING));
     }
 
-    /** Aborts on behalf of the coordinator, and bumps the epoch to fence the producer. */
-    TxnTransitMetadata fence(TransactionVersion server) {
+    /** Allocates the producer's next id if its epoch is exhausted; otherwise -1. */
+    long nextProducerId(LongSupplier newProducerIds) {
+        return TransactionMetadata.isEpochExhausted(from.producerEpoch())
+                ? newProducerIds.getAsLong()
+                : RecordBatch.NO_PRODUCER_ID;
+    }
+
+    /**
+     * Aborts on behalf of the coordinator, and bumps the epoch to fence the producer. With transaction version 2, the
+     * producer may continue after the abort, so an exhausted epoch gets a new producer id.
+     */
+    TxnTransitMetadata fence(TransactionVersion server, LongSupplier newProducerIds) {
+        long nextProducerId = server.supportsEpochBump() ? nextProducerId(newProducerIds) : RecordBatch.NO_PRODUCER_ID;
         TransactionMetadata current = metadata();
         TxnTransitMetadata fenced = current.prepareFenceProducerEpoch();
         current.pendingState(Optional.empty());
@@ -77,8 +89,7 @@ record TxnTransition(String transactionalId, TxnTransitMetadata from, long nowMs
         }
         return checked(
                 current,
-                current.prepareAbortOrCommit(
-                        TransactionState.PREPARE_ABORT, server, RecordBatch.NO_PRODUCER_ID, nowMs, false));
+                current.prepareAbortOrCommit(TransactionState.PREPARE_ABORT, server, nextProducerId, nowMs, false));
     }
 
     /** Moves to COMPLETE_COMMIT or COMPLETE_ABORT, after all markers are written. */

@@ -120,14 +120,46 @@ class BeginTxnRulesTest {
     }
 
     @Test
-    void fencesTheLastEpochAndGivesAnotherIdAfterwards() {
+    void fencingTheLastEpochGivesAnotherId() {
         TxnTransitMetadata fenced = init(States.ongoing(LAST_EPOCH, TransactionVersion.TV_2), Optional.empty())
                 .next();
 
+        TxnTransitMetadata aborted = States.at(fenced).complete();
+
         assertThat(fenced.producerEpoch()).isEqualTo(Short.MAX_VALUE);
-        assertThat(fenced.nextProducerId()).isEqualTo(-1);
-        assertThat(init(States.at(fenced).complete(), Optional.empty()).next().producerId())
+        assertThat(aborted.producerId()).isEqualTo(2000);
+        assertThat(aborted.producerEpoch()).isZero();
+        assertThat(init(aborted, producer(1000, LAST_EPOCH)).next().producerId())
                 .isEqualTo(2000);
+    }
+
+    @Test
+    void givesAnotherIdAfterFencingTheLastEpochInTheOldProtocol() {
+        TxnTransitMetadata fenced = beginRules
+                .init(
+                        States.at(States.ongoing(LAST_EPOCH, TransactionVersion.TV_0)),
+                        States.TIMEOUT_MS,
+                        Optional.empty(),
+                        TransactionVersion.TV_1)
+                .next();
+
+        TxnTransitMetadata aborted = States.at(fenced).complete();
+
+        assertThat(fenced.nextProducerId()).isEqualTo(-1);
+        assertThat(init(aborted, Optional.empty()).next().producerId()).isEqualTo(2000);
+        assertThat(init(aborted, producer(1000, LAST_EPOCH))).isEqualTo(TxnDecision.unchanged(Errors.PRODUCER_FENCED));
+    }
+
+    @Test
+    void givesAnotherIdToAProducerWhoseAbortExhaustedTheEpoch() {
+        TxnTransitMetadata aborted = States.at(
+                        States.prepared(LAST_EPOCH - 1, TransactionResult.ABORT, TransactionVersion.TV_2))
+                .complete();
+
+        TxnTransitMetadata next = init(aborted, producer(1000, LAST_EPOCH - 1)).next();
+
+        assertThat(next.producerId()).isEqualTo(2000);
+        assertThat(next.producerEpoch()).isZero();
     }
 
     @Test

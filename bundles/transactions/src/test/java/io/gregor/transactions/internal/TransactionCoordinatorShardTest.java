@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 import org.apache.kafka.coordinator.common.runtime.Deserializer.UnknownRecordTypeException;
 import org.apache.kafka.coordinator.transaction.TransactionState;
@@ -28,15 +30,47 @@ class TransactionCoordinatorShardTest {
         replay("slow", States.ongoing(5, V2));
         replay("ended", States.prepared(5, TransactionResult.COMMIT, V2));
 
-        assertThat(shard.abortTimedOut(States.NOW_MS + States.TIMEOUT_MS - 1000).records())
+        assertThat(shard.abortTimedOut(States.NOW_MS + States.TIMEOUT_MS - 1000, () -> 2000)
+                        .records())
                 .isEmpty();
         CoordinatorResult<List<PreparedTxn>, TransactionRecord> late =
-                shard.abortTimedOut(States.NOW_MS + States.TIMEOUT_MS);
+                shard.abortTimedOut(States.NOW_MS + States.TIMEOUT_MS, () -> 2000);
 
         assertThat(late.response()).extracting(PreparedTxn::transactionalId).containsExactly("slow");
         assertThat(late.records())
                 .singleElement()
                 .satisfies(written -> assertThat(written.state().txnState()).isEqualTo(TransactionState.PREPARE_ABORT));
+    }
+
+    @Test
+    void aProducerThatTimedOutInItsLastEpochContinuesWithAnotherId() {
+        short lastEpoch = Short.MAX_VALUE - 1;
+        replay(States.ID, States.ongoing(lastEpoch, V2));
+        TxnTransitMetadata fenced = shard.abortTimedOut(States.NOW_MS + States.TIMEOUT_MS, () -> 2000)
+                .response()
+                .get(0)
+                .prepared();
+        replay(States.ID, States.at(fenced).complete());
+
+        TxnOutcome outcome = shard.change(States.ID, States.NOW_MS, transition -> new EndTxnRules(() -> 3000)
+                        .end(transition, new ProducerIdAndEpoch(1000, lastEpoch), TransactionResult.ABORT, V2))
+                .response();
+
+        assertThat(outcome.producer()).isEqualTo(new ProducerIdAndEpoch(2000, (short) 0));
+    }
+
+    @Test
+    void aMissingProducerIdPostponesOnlyTheAbortThatNeedsIt() {
+        replay("exhausted", States.ongoing(Short.MAX_VALUE - 1, V2));
+        replay("slow", States.ongoing(5, V2));
+
+        CoordinatorResult<List<PreparedTxn>, TransactionRecord> late =
+                shard.abortTimedOut(States.NOW_MS + States.TIMEOUT_MS, () -> {
+                    throw new CoordinatorLoadInProgressException("no block yet");
+                });
+
+        assertThat(late.response()).extracting(PreparedTxn::transactionalId).containsExactly("slow");
+        assertThat(late.records()).hasSize(1);
     }
 
     @Test

@@ -119,12 +119,12 @@ class TransactionStateManagerTest {
     void whatTakesTooLongIsAborted() {
         runtime.store(partition, record(States.ongoing(5, V2)));
         elect();
-        stateManager.abortTimedOut();
+        stateManager.abortTimedOut(() -> 2000);
         runtime.run();
         assertThat(channel.isEmpty()).isTrue();
 
         nowMs += States.TIMEOUT_MS;
-        stateManager.abortTimedOut();
+        stateManager.abortTimedOut(() -> 2000);
         runtime.run();
 
         assertThat(state()).isEqualTo(TransactionState.PREPARE_ABORT);
