@@ -2,7 +2,6 @@ package io.gregor.groups;
 
 import io.gregor.groups.internal.Coordinators;
 import io.gregor.groups.internal.Coordinators.GroupParts;
-import io.gregor.groups.internal.GroupCoordinatorAdapter;
 import io.gregor.groups.internal.LiveAuthorizer;
 import io.gregor.groups.internal.PartitionMetadataClients;
 import io.gregor.internal.dispatch.Authorization;
@@ -82,7 +81,8 @@ public final class GroupCoordination {
                 endOffsets,
                 verification);
         Coordinators coordinators = new Coordinators(config.nodeId(), settings.values(), metrics, replicas);
-        this.coordinator = EngineThread.call(() -> coordinators.groups(parts));
+        var built = EngineThread.call(() -> coordinators.groups(parts));
+        this.coordinator = built.coordinator();
         this.registration = new DeferredRegistration<>(context, Role.BROKER, GroupCoordinator.class, coordinator);
         this.configsRegistration = new DeferredRegistration<>(context, Role.BROKER, GroupConfigManager.class, configs);
         this.endOffsetsRegistration =
@@ -91,7 +91,7 @@ public final class GroupCoordination {
                 config.nodeId(),
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 config.values().getInt(GroupCoordinatorConfig.OFFSETS_TOPIC_PARTITIONS_CONFIG),
-                new GroupCoordinatorAdapter(coordinator),
+                built.adapter(),
                 feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, subscriber);
         subscription.start(this::registerServices);

@@ -1,7 +1,6 @@
 package io.gregor.groups;
 
 import io.gregor.groups.internal.Coordinators;
-import io.gregor.groups.internal.ShareCoordinatorAdapter;
 import io.gregor.internal.metadata.CoordinatorSubscriber;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.MetadataSubscription;
@@ -50,13 +49,14 @@ public final class ShareCoordination {
             @Reference Replicas replicas,
             @Reference LiveGroupSettings settings) {
         Coordinators coordinators = new Coordinators(config.nodeId(), settings.values(), metrics, replicas);
-        this.coordinator = EngineThread.call(coordinators::shares);
+        var built = EngineThread.call(coordinators::shares);
+        this.coordinator = built.coordinator();
         this.registration = new DeferredRegistration<>(context, Role.BROKER, ShareCoordinator.class, coordinator);
         CoordinatorSubscriber subscriber = new CoordinatorSubscriber(
                 config.nodeId(),
                 Topic.SHARE_GROUP_STATE_TOPIC_NAME,
                 new ShareCoordinatorConfig(config.values()).shareCoordinatorStateTopicNumPartitions(),
-                new ShareCoordinatorAdapter(coordinator),
+                built.adapter(),
                 feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, subscriber);
         subscription.start(registration::publish);

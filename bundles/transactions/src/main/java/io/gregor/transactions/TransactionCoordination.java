@@ -87,9 +87,11 @@ public final class TransactionCoordination {
         this.channel = EngineThread.call(() -> new RemoteMarkers(
                 settings.brokerId(), clients.open("txn-marker"), settings.requestTimeoutMs(), Time.SYSTEM));
         MarkerSender sender = new MarkerSender(settings.brokerId(), leaders, () -> localMarkers, channel);
+        CoordinatorRuntimeFactory runtimes = new CoordinatorRuntimeFactory(settings, metrics, timer, replicas);
+        var loader = EngineThread.call(runtimes::loader);
         this.stateManager = EngineThread.call(() -> new TransactionStateManager(
                 settings.logPartitions(),
-                shards -> CoordinatorRuntimeFactory.build(settings, metrics, timer, replicas, shards),
+                shards -> runtimes.build(loader, shards),
                 sender,
                 leaders::serverVersion,
                 Time.SYSTEM));
@@ -105,7 +107,7 @@ public final class TransactionCoordination {
                 settings.brokerId(),
                 Topic.TRANSACTION_STATE_TOPIC_NAME,
                 settings.logPartitions(),
-                stateManager,
+                loader.before(stateManager),
                 feed.publishingFaults());
         this.subscription = new MetadataSubscription(feed, faults, PART, leaders.before(subscriber));
         EngineThread.run(channel::start);

@@ -1,5 +1,6 @@
 package io.gregor.groups.internal;
 
+import io.gregor.internal.metadata.CoordinatorSubscriber;
 import io.gregor.internal.replication.CoordinatorLogLoader;
 import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
@@ -48,14 +49,18 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
             PartitionMetadataClient endOffsets,
             TransactionVerification verification) {}
 
+    /** A coordinator, and the adapter through which it must get its metadata changes. */
+    public record Built<T>(T coordinator, CoordinatorSubscriber.Coordinator adapter) {}
+
     /** Builds the group coordinator, which serves all group types. */
-    public GroupCoordinatorService groups(GroupParts parts) {
+    public Built<GroupCoordinatorService> groups(GroupParts parts) {
         GroupCoordinatorConfig config = new GroupCoordinatorConfig(live);
-        return new GroupCoordinatorService.Builder(nodeId, config)
+        var loader =
+                CoordinatorLogLoader.of(replicas, new GroupCoordinatorRecordSerde(), config.offsetsLoadBufferSize());
+        GroupCoordinatorService coordinator = new GroupCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
                 .withTimer(TicklessTimer.withReaper("group-coordinator"))
-                .withLoader(CoordinatorLogLoader.of(
-                        replicas, new GroupCoordinatorRecordSerde(), config.offsetsLoadBufferSize()))
+                .withLoader(loader)
                 .withWriter(new ReplicaWriter(replicas, parts.verification()))
                 .withCoordinatorRuntimeMetrics(new GroupCoordinatorRuntimeMetrics(metrics))
                 .withGroupCoordinatorMetrics(new GroupCoordinatorMetrics(KafkaYammerMetrics.defaultRegistry(), metrics))
@@ -64,19 +69,22 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
                 .withAuthorizerPlugin(Optional.of(parts.authorizer()))
                 .withPartitionMetadataClient(parts.endOffsets())
                 .build();
+        return new Built<>(coordinator, loader.before(new GroupCoordinatorAdapter(coordinator)));
     }
 
     /** Builds the share coordinator, which stores the state of share partitions (KIP-932). */
-    public ShareCoordinatorService shares() {
+    public Built<ShareCoordinatorService> shares() {
         ShareCoordinatorConfig config = new ShareCoordinatorConfig(live);
-        return new ShareCoordinatorService.Builder(nodeId, config)
+        var loader = CoordinatorLogLoader.of(
+                replicas, new ShareCoordinatorRecordSerde(), config.shareCoordinatorLoadBufferSize());
+        ShareCoordinatorService coordinator = new ShareCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
                 .withTimer(TicklessTimer.withReaper("share-coordinator"))
-                .withLoader(CoordinatorLogLoader.of(
-                        replicas, new ShareCoordinatorRecordSerde(), config.shareCoordinatorLoadBufferSize()))
+                .withLoader(loader)
                 .withWriter(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_LEADER))
                 .withCoordinatorRuntimeMetrics(new ShareCoordinatorRuntimeMetrics(metrics))
                 .withCoordinatorMetrics(new ShareCoordinatorMetrics(metrics))
                 .build();
+        return new Built<>(coordinator, loader.before(new ShareCoordinatorAdapter(coordinator)));
     }
 }

@@ -30,10 +30,13 @@ import org.apache.kafka.timeline.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
 
 /** Builds Kafka's coordinator runtime for the transactions of this broker. Immutable. */
-public final class CoordinatorRuntimeFactory {
+public record CoordinatorRuntimeFactory(CoordinatorSettings settings, Metrics metrics, Timer timer, Replicas replicas) {
     private static final int MAX_THREADS = 4;
 
-    private CoordinatorRuntimeFactory() {}
+    /** Creates the loader for {@link #build}, and starts its thread. */
+    public CoordinatorLogLoader<TransactionRecord> loader() {
+        return CoordinatorLogLoader.of(replicas, new TransactionRecordSerde(), settings.loadBufferBytes());
+    }
 
     /**
      * Builds a runtime and starts its threads. Closing it closes everything it was built with. An append only waits for
@@ -41,16 +44,12 @@ public final class CoordinatorRuntimeFactory {
      *
      * @param shards creates the shard for a partition of {@code __transaction_state}
      */
-    public static CoordinatorRuntime<TransactionCoordinatorShard, TransactionRecord> build(
-            CoordinatorSettings settings,
-            Metrics metrics,
-            Timer timer,
-            Replicas replicas,
+    public CoordinatorRuntime<TransactionCoordinatorShard, TransactionRecord> build(
+            CoordinatorLogLoader<TransactionRecord> loader,
             BiFunction<Integer, SnapshotRegistry, TransactionCoordinatorShard> shards) {
         CoordinatorRuntimeMetrics measured =
                 new CoordinatorRuntimeMetricsImpl(metrics, TransactionStateManagerConfig.METRICS_GROUP, false);
         LogContext log = new LogContext("[TransactionCoordinator id=" + settings.brokerId() + "] ");
-        TransactionRecordSerde serde = new TransactionRecordSerde();
         return new CoordinatorRuntime.Builder<TransactionCoordinatorShard, TransactionRecord>()
                 .withTime(Time.SYSTEM)
                 .withTimer(timer)
@@ -59,12 +58,12 @@ public final class CoordinatorRuntimeFactory {
                 .withEventProcessor(new MultiThreadedEventProcessor(
                         log, "transaction-log-manager-", threads(), Time.SYSTEM, measured))
                 .withPartitionWriter(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_ALL))
-                .withLoader(CoordinatorLogLoader.of(replicas, serde, settings.loadBufferBytes()))
+                .withLoader(loader)
                 .withCoordinatorShardBuilderSupplier(() -> new ShardBuilder(shards))
                 .withWriteTimeout(Duration.ofMillis(settings.requestTimeoutMs()))
                 .withCoordinatorRuntimeMetrics(measured)
                 .withCoordinatorMetrics(new NoMetrics())
-                .withSerializer(serde)
+                .withSerializer(new TransactionRecordSerde())
                 .withCompression(Compression.NONE)
                 .withAppendLingerMs(OptionalInt.empty())
                 .withExecutorService(
