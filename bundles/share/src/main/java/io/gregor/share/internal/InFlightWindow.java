@@ -14,6 +14,7 @@ final class InFlightWindow {
     private long floor;
     private long end;
     private boolean isStartOffsetSent = true;
+    private boolean hasPersistedStartOffset = true;
 
     /** Restores the persisted state. Offsets in the gaps before and between state batches are available. */
     InFlightWindow(long startOffset, List<PersisterStateBatch> written) {
@@ -129,10 +130,21 @@ final class InFlightWindow {
 
     /**
      * Whether skipped or deleted offsets need a state write of their own. Any state change would also persist them, so
-     * this is true only if no record is in flight.
+     * this is true only if no record is in flight, or if the share coordinator has no start offset at all.
      */
     boolean needsStartOffsetWrite() {
-        return !isStartOffsetSent && ranges.isEmpty();
+        return !isStartOffsetSent && (ranges.isEmpty() || !hasPersistedStartOffset);
+    }
+
+    /** The start offset comes from {@code share.auto.offset.reset}. The next leader might resolve a later one. */
+    void onStartOffsetResolved() {
+        isStartOffsetSent = false;
+        hasPersistedStartOffset = false;
+    }
+
+    /** A state write has succeeded. */
+    void onStartOffsetPersisted() {
+        hasPersistedStartOffset = true;
     }
 
     /** Sets whether the start offset has been sent to the share coordinator. */

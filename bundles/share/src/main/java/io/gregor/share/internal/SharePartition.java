@@ -112,11 +112,15 @@ final class SharePartition implements PartitionListener {
 
     private void loaded(PartitionAllData data) {
         long start = data.startOffset();
-        if (start == PartitionFactory.UNINITIALIZED_START_OFFSET) {
+        boolean isNew = start == PartitionFactory.UNINITIALIZED_START_OFFSET;
+        if (isNew) {
             start = new StartOffsetResolver(context.replicas(), partition, persisted.leaderEpoch())
                     .of(context.settings().autoOffsetReset(key.groupId()));
         }
         RecordsInFlight read = new RecordsInFlight(start, data.stateBatches());
+        if (isNew) {
+            read.window().onStartOffsetResolved();
+        }
         context.replicas().log(partition).ifPresent(log -> read.window().moveStart(log.logStartOffset()));
         List<StateChange.DeadLetters> pendingDeadLetters = read.pendingDeadLetters();
         synchronized (lock) {
@@ -134,6 +138,7 @@ final class SharePartition implements PartitionListener {
         }
         context.metrics().partitionLoadTime(context.time().milliseconds() - createdMs);
         LOGGER.debug("share partition loaded: {} {}", key, read);
+        writer.write();
         writer.writeDeadLetters(pendingDeadLetters);
         closeIfAbandoned();
         wake();

@@ -99,6 +99,9 @@ final class ShareStateWriter {
         synchronized (lock) {
             if (records != null && pendingWrites != null) {
                 pendingWrites.end();
+                if (fault == null) {
+                    records.window().onStartOffsetPersisted();
+                }
                 for (StateChange change : changes) {
                     deadLetters.addAll(fault == null ? change.deadLetters() : records.archivingDeadLetters(change));
                     pendingWrites.add(records.complete(change, fault == null, limits));

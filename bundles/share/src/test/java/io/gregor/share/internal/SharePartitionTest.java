@@ -1,5 +1,7 @@
 package io.gregor.share.internal;
 
+import static io.gregor.share.internal.RecordsInFlightFixture.batch;
+import static io.gregor.share.internal.RecordsInFlightFixture.hidden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.replication.Replicas;
@@ -56,6 +58,7 @@ class SharePartitionTest {
     private final WakeupQueue wakeups = new WakeupQueue(key -> {});
     private final ShareGroupMetrics metrics = new ShareGroupMetrics(Time.SYSTEM);
     private Errors readError = Errors.NONE;
+    private long startOffset;
 
     private final Persister persister =
             Fake.of(Persister.class, (proxy, method, arguments) -> switch (method.getName()) {
@@ -64,7 +67,7 @@ class SharePartitionTest {
                             .setTopicsData(List.of(new TopicData<>(
                                     PARTITION.topicId(),
                                     List.of(PartitionFactory.newPartitionAllData(
-                                            0, 1, 0, readError.code(), null, List.of())))))
+                                            0, 1, startOffset, readError.code(), null, List.of())))))
                             .build());
                 case "writeState" -> {
                     CompletableFuture<WriteShareGroupStateResult> write = new CompletableFuture<>();
@@ -79,6 +82,7 @@ class SharePartitionTest {
         case "watch", "isLeader" -> true;
         case "unwatch" -> null;
         case "log" -> Optional.empty();
+        case "offsetForTimestamp" -> new Replicas.FoundOffset(20, -1, 3);
         default -> throw Fake.unexpected(method.getName());
     });
 
@@ -245,6 +249,21 @@ class SharePartitionTest {
     }
 
     @Test
+    void persistsAResolvedStartOffsetAtOnceAndRetriesWithRecordsInFlight() {
+        startOffset = PartitionFactory.UNINITIALIZED_START_OFFSET;
+        partition.load();
+        assertThat(sent).containsExactly("start=20 done=0 []");
+        acquire(batch(20, 29));
+        written(0, Errors.COORDINATOR_NOT_AVAILABLE);
+
+        partition.load();
+        written(1, Errors.NONE);
+        partition.load();
+
+        assertThat(sent).containsExactly("start=20 done=0 []", "start=20 done=0 []");
+    }
+
+    @Test
     void persistsSkippedOffsets() {
         partition.load();
 
@@ -257,7 +276,7 @@ class SharePartitionTest {
     @Test
     void persistsSkippedOffsetsWithTheRecordsBeforeThem() {
         partition.load();
-        acquire(visible(0, 9), hidden(10, 12));
+        acquire(batch(0, 9), hidden(10, 12));
         wakeups.run();
         assertThat(sent).isEmpty();
 
@@ -313,7 +332,9 @@ class SharePartitionTest {
     @ParameterizedTest
     @CsvSource({"COORDINATOR_NOT_AVAILABLE, 1", "NONE, 1", "FENCED_STATE_EPOCH, 0"})
     void recordsOfADepartedMemberBecomeDeadLettersUnlessFenced(Errors outcome, int letters) {
-        groups.updateGroupConfig("g", deadLetterTopic());
+        Properties settings = new Properties();
+        settings.setProperty("errors.deadletterqueue.topic.name", "dead");
+        groups.updateGroupConfig("g", settings);
         partition.load();
         acquire();
         acknowledge(0, 9, RELEASE);
@@ -325,12 +346,6 @@ class SharePartitionTest {
 
         assertThat(enqueued).hasSize(letters);
         assertThat(sent.subList(2, sent.size())).hasSize(letters).allMatch("start=10 done=0 [0-9]"::equals);
-    }
-
-    private static Properties deadLetterTopic() {
-        Properties settings = new Properties();
-        settings.setProperty("errors.deadletterqueue.topic.name", "dead");
-        return settings;
     }
 
     private static String describe(WriteShareGroupStateParameters parameters) {
@@ -346,16 +361,8 @@ class SharePartitionTest {
                         .toList();
     }
 
-    private static ReadBatch visible(long first, long last) {
-        return new ReadBatch(first, last, 0, 100, true);
-    }
-
-    private static ReadBatch hidden(long first, long last) {
-        return new ReadBatch(first, last, 0, 100, false);
-    }
-
     private long acquire() {
-        return acquire(visible(0, 9));
+        return acquire(batch(0, 9));
     }
 
     private long acquire(ReadBatch... batches) {
