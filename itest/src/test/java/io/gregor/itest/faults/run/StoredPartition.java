@@ -1,6 +1,5 @@
 package io.gregor.itest.faults.run;
 
-import org.apache.kafka.common.internals.Topic;
 import io.gregor.itest.longrun.ReplicaComparison.Batch;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
