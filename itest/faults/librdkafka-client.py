@@ -55,7 +55,8 @@ class Client:
             self.producer = Producer({**settings, "transactional.id": self.name, "transaction.timeout.ms": 20_000})
             self.producer.init_transactions(LIMIT_SECONDS)
         else:
-            self.producer = Producer({**settings, "message.timeout.ms": 0})
+            # This producer can stall without an error, so it logs the changes of its state.
+            self.producer = Producer({**settings, "message.timeout.ms": 0, "debug": "eos", "log_level": 7})
         threading.Thread(target=self.report_deliveries, daemon=True).start()
 
     def report_deliveries(self):
