@@ -27,8 +27,11 @@ record ListenerKey(ListenerName listener, String setting) {
 
     /**
      * Whether the listener belongs to the role. The broker has all that are not in {@code controller.listener.names}.
+     * Without a broker the controller has them, so that the key of a listener that is being added has an owner.
      */
     boolean isOf(Role role, NodeConfig config) {
-        return (role == Role.CONTROLLER) == config.controllerListeners().contains(listener);
+        boolean isOfController = !config.roles().contains(Role.BROKER)
+                || config.controllerListeners().contains(listener);
+        return (role == Role.CONTROLLER) == isOfController;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.node.Role;
 import io.gregor.testing.FakeNodeConfig;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ListenerKeyTest {
@@ -34,5 +35,14 @@ class ListenerKeyTest {
         assertThat(controllers.isOf(Role.BROKER, config)).isFalse();
         assertThat(unknown.isOf(Role.CONTROLLER, config)).isFalse();
         assertThat(unknown.isOf(Role.BROKER, config)).isTrue();
+    }
+
+    @Test
+    void withoutABrokerTheControllerHasTheKeysOfListenersThatAreYetToBeAdded() {
+        FakeNodeConfig config = FakeNodeConfig.of(Map.of("process.roles", "controller"));
+        ListenerKey added =
+                ListenerKey.of("listener.name.tools.ssl.client.auth").orElseThrow();
+
+        assertThat(added.isOf(Role.CONTROLLER, config)).isTrue();
     }
 }
