@@ -59,7 +59,9 @@ final class ChangeReports {
     /** Reports a stored change that some parts failed to commit. */
     void failed(PendingChange change, Map<String, String> failed, CompletableFuture<String> report) {
         long number = write(change, "failed: " + failed);
-        String message = "the change could not be applied: " + String.join("; ", Set.copyOf(failed.values()));
+        String message = "the change could not be applied: " + String.join("; ", Set.copyOf(failed.values()))
+                + "; it stays stored and can take effect later unless the controller takes the previous values back:"
+                + " check with config:show";
         end(change, new ApiError(Errors.INVALID_REQUEST, message), number, report);
     }
 

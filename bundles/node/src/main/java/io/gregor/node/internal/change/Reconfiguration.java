@@ -341,24 +341,29 @@ final class Reconfiguration {
             report = prepared.report();
             if (failed.isEmpty()) {
                 values.applyStored();
-            } else {
-                restore(change);
             }
         }
         if (failed.isEmpty()) {
             reports.applied(change, report);
         } else {
+            restore(change);
             reports.failed(change, failed, report);
         }
     }
 
-    /** Stores the previous values again, so that a change whose commit failed does not stay in the metadata. */
+    /** Tries to store the previous values again. Only once, because a later attempt could overwrite a newer change. */
     private void restore(PendingChange change) {
         var unused = ownStore.store(change.proposal().scope(), change.previousValues(), false)
-                .whenComplete((response, fault) -> LOGGER.warn(
-                        "the previous values are stored again: keys={} response={}",
-                        change.keys(),
-                        response == null ? fault : response));
+                .whenComplete((response, fault) -> {
+                    if (response != null && response.isSuccess()) {
+                        LOGGER.warn("the previous values are stored again: keys={}", change.keys());
+                    } else {
+                        LOGGER.error(
+                                "a failed change may stay stored and take effect later: keys={} response={}; set the previous values again",
+                                change.keys(),
+                                response == null ? fault : response);
+                    }
+                });
     }
 
     /** Fails the pending and queued changes. If the pending one was stored, the next start applies it. */

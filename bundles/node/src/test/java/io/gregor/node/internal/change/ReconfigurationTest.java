@@ -241,9 +241,10 @@ class ReconfigurationTest {
 
         Outcome outcome = rig.change(Scope.NODE, "num.io.threads=9", "max.connections=7");
 
-        assertThat(outcome.error())
-                .isEqualTo(
-                        new ApiError(Errors.INVALID_REQUEST, "the change could not be applied: registration refused"));
+        assertThat(outcome.error().error()).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(outcome.error().message())
+                .startsWith("the change could not be applied: registration refused; it stays stored")
+                .contains("config:show");
         assertThat(rig.ownStores).containsExactly(ReconfigurationRig.map("num.io.threads=8", "-max.connections"));
         assertThat(rig.values.notApplied()).containsEntry("num.io.threads", "registration refused");
         assertThat(rig.values.current().values().numIoThreads()).isEqualTo(8);
@@ -252,6 +253,19 @@ class ReconfigurationTest {
 
         assertThat(rig.values.notApplied()).isEmpty();
         assertThat(limits.has).containsEntry("max.connections", String.valueOf(Integer.MAX_VALUE));
+    }
+
+    @Test
+    void aChangeThatCannotBePreparedAgainRestoresThePreviousValuesToo() {
+        ReconfigurationRig rig = ReconfigurationRig.running(home, threads, limits);
+        CompletableFuture<Outcome> outcome = rig.propose(Scope.NODE, "max.connections=7");
+        limits.refusing("max.connections", 7);
+        rig.seen(rig.stored().with(Scope.CLUSTER, Map.of("num.io.threads", "9")));
+
+        rig.seen(rig.stored().with(Scope.NODE, Map.of("max.connections", "7")));
+
+        assertThat(outcome.join().error().error()).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(rig.ownStores).containsExactly(ReconfigurationRig.map("-max.connections"));
     }
 
     @Test
