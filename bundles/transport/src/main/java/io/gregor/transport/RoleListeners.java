@@ -54,9 +54,10 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 /**
  * The component that runs the {@link SocketServer} of one role. Shared: any thread.
  *
- * <p>It binds the ports once the node's configuration is available. They refuse connections until the role is ready
- * and the plugins are started; then the listeners open and it registers {@link ListenersOpen}. They close when the role
- * is no longer ready; losing any other optional service does not close them.
+ * <p>It binds the ports once the node's configuration is available. They refuse connections until the role is ready,
+ * the plugins are started and the known dynamic values are applied; then the listeners open and it registers
+ * {@link ListenersOpen}. They close when the role is no longer ready; losing any other optional service does not close
+ * them.
  */
 @Component(
         service = {},
@@ -77,6 +78,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     private volatile boolean areAllStarted;
     private volatile boolean isReady;
     private volatile boolean arePluginsStarted;
+    private volatile boolean hasDynamicValues;
     private volatile @Nullable MetadataSubscription addressRates;
 
     /** The configuration of the component. */
@@ -296,7 +298,10 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     private void registerServices() {
         registrations.add(TransportView.class, socketServer.view());
         registrations.add(ConnectionControl.class, socketServer.control());
-        registrations.add(NodeReconfigurable.class, socketServer.settings());
+        registrations.add(NodeReconfigurable.class, socketServer.settings(() -> {
+            hasDynamicValues = true;
+            advance(false);
+        }));
         registrations.add(BundleUse.class, this);
         registrations.add(PluginClassUser.class, socketServer::prepareClasses);
     }
@@ -318,7 +323,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
             if (socketServer.isPrepared() && !wasPrepared.getAndSet(true)) {
                 registrations.add(ListenersPrepared.class, new ListenersPrepared() {});
             }
-            if (isReady && socketServer.open()) {
+            if (isReady && hasDynamicValues && socketServer.open()) {
                 whileOpen.add(ListenersDrain.class, socketServer.drain());
                 whileOpen.add(ListenersOpen.class, new ListenersOpen() {});
             }

@@ -1,6 +1,7 @@
 package io.gregor.itest.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.RawClient;
@@ -22,7 +23,10 @@ import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuild
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts with stored values that are invalid or would cut it off from its controller, and can delete them. */
+/**
+ * A node starts with stored values that are invalid or would cut it off from its controller, and can delete them. A
+ * listener whose stored security cannot be set up serves nobody.
+ */
 class StoredValuesNeverStopAStartIT {
     private static final List<String> INVALID = List.of(
             "max.connections=0",
@@ -33,6 +37,15 @@ class StoredValuesNeverStopAStartIT {
             "principal.builder.class=no.such.Builder");
     private static final List<String> NARROW =
             List.of("listener.name.controller.max.connections=1", "max.connections.per.ip=1");
+    private static final String PROTOCOLS =
+            "listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,TOKEN:PLAINTEXT,TLS:";
+    private static final List<String> UNAVAILABLE_SECURITY = List.of(
+            "listener.name.token.gregor.authenticator=absent",
+            "listener.name.tls.ssl.keystore.location=absent.p12",
+            PROTOCOLS + "SSL");
+
+    private final int tokenPort = GregorProcess.freePort();
+    private final int tlsPort = GregorProcess.freePort();
 
     @TempDir
     Path home;
@@ -40,9 +53,11 @@ class StoredValuesNeverStopAStartIT {
     @Test
     void startsAndLetsTheOperatorDeleteThem() throws Exception {
         List<String> all = Stream.concat(INVALID.stream(), NARROW.stream()).toList();
-        try (GregorProcess node = GregorProcess.start(home)) {
+        try (GregorProcess node = start()) {
             assertThat(node.shell("config:set max.connections=0").output()).contains("must be at least 1");
-            storeUnchecked(node, all);
+            storeUnchecked(
+                    node,
+                    Stream.concat(all.stream(), UNAVAILABLE_SECURITY.stream()).toList());
             node.stop();
 
             node.restart();
@@ -53,7 +68,22 @@ class StoredValuesNeverStopAStartIT {
             GregorProcess.Finished deletion = node.shell("config:unset " + String.join(" ", keys(all)));
             assertThat(deletion.status()).as(deletion.output()).isZero();
             assertThat(node.shell("config:show max.connections").output()).doesNotContainIgnoringCase("not applied");
+
+            assertThat(List.of(tokenPort, tlsPort)).noneMatch(RawClient::responds);
+            deletion = node.shell("config:unset " + String.join(" ", keys(UNAVAILABLE_SECURITY)));
+            assertThat(deletion.status()).as(deletion.output()).isZero();
+            await().atMost(GregorProcess.READY_LIMIT)
+                    .until(() -> RawClient.responds(tokenPort) && RawClient.responds(tlsPort));
         }
+    }
+
+    private GregorProcess start() {
+        int port = GregorProcess.freePort();
+        int controllerPort = GregorProcess.freePort();
+        String listeners = "listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort
+                + ",TOKEN://127.0.0.1:" + tokenPort + ",TLS://127.0.0.1:" + tlsPort;
+        return GregorProcess.launch("server.properties", home, port, controllerPort, listeners, PROTOCOLS + "PLAINTEXT")
+                .awaitReady();
     }
 
     /** Forwards the values as a broker of another version would; the controller relies on that broker's checks. */

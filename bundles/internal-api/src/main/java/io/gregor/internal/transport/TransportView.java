@@ -9,7 +9,8 @@ import java.util.List;
 public interface TransportView {
     /**
      * A listener. {@code state} is {@code bound} while its port refuses connections, {@code open} while it accepts them,
-     * and {@code draining} while a removed listener serves its last requests.
+     * {@code waiting} while it closes them for lack of its stored security, and {@code draining} while a removed listener
+     * serves its last requests.
      */
     record ListenerRow(
             String name, String protocol, String host, int port, String state, int processors, int connections) {}

@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import java.io.IOException;
@@ -20,8 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A copy of the dynamic values without which a starting node could not reach the quorum, and so could not read them from
- * the metadata log. Its file exists only while dynamic values change the first controller listener. It lies beside the
- * metadata log, which holds the same secrets. Owned by the reconfiguration thread.
+ * the metadata log, or would open a controller listener with less security. Its file exists only while dynamic values
+ * change a controller listener of the static configuration. It lies beside the metadata log, which holds the same
+ * secrets. Owned by the reconfiguration thread.
  */
 final class RememberedValues {
     static final String FILE_NAME = "controller-listener.properties";
@@ -88,19 +90,23 @@ final class RememberedValues {
     }
 
     private boolean isSecurity(String key) {
-        ListenerName first = start.controllerListeners().get(0);
-        SecurityProtocol protocol =
-                start.values().effectiveListenerSecurityProtocolMap().get(first);
-        return protocol != SecurityProtocol.PLAINTEXT
-                && Stream.of(first.configPrefix(), "ssl.", "sasl.").anyMatch(key::startsWith);
+        return start.controllerListeners().stream().anyMatch(listener -> isSecurityOf(listener, key));
+    }
+
+    private boolean isSecurityOf(ListenerName listener, String key) {
+        String prefix = listener.configPrefix();
+        if (start.values().effectiveListenerSecurityProtocolMap().get(listener) != SecurityProtocol.PLAINTEXT) {
+            return Stream.of(prefix, "ssl.", "sasl.").anyMatch(key::startsWith);
+        }
+        return key.equals(prefix + GregorConfigs.CHANNEL_LAYER_CONFIG)
+                || key.equals(prefix + GregorConfigs.AUTHENTICATOR_CONFIG);
     }
 
     private List<Endpoint> endpoints(NodeConfig config) {
-        ListenerName first = start.controllerListeners().get(0);
         return Stream.concat(
                         config.listeners(Role.CONTROLLER).stream(),
                         config.advertisedListeners(Role.CONTROLLER).stream())
-                .filter(endpoint -> ListenerName.normalised(endpoint.listener()).equals(first))
+                .filter(endpoint -> start.controllerListeners().contains(ListenerName.normalised(endpoint.listener())))
                 .toList();
     }
 

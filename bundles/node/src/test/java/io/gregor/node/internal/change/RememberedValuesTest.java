@@ -65,6 +65,30 @@ class RememberedValuesTest {
         assertThat(part.has.get("listeners")).asString().contains(":9193");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "listener.name.controller.gregor.authenticator=token",
+                "listener.name.tools.gregor.channel.layer=noise",
+                "listener.name.admin.ssl.client.auth=required",
+                "listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,TOOLS:SSL,ADMIN:SSL"
+            })
+    void aStartingControllerHasTheSecurityOfEachListenerBeforeItReadsTheLog(String assignment) {
+        String key = assignment.substring(0, assignment.indexOf('='));
+        NodeFile node = NodeFile.combined(home)
+                .with(
+                        "controller.listener.names=CONTROLLER,TOOLS,ADMIN",
+                        "listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093,TOOLS://127.0.0.1:9094,"
+                                + "ADMIN://127.0.0.1:9095",
+                        "listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,TOOLS:PLAINTEXT,ADMIN:SSL");
+        start(node, key);
+        rig.seen(StoredValues.NONE.with(Scope.NODE, ReconfigurationRig.map(assignment)));
+
+        start(node, key);
+
+        assertThat(part.has).containsKey(key);
+    }
+
     @Test
     void theLogOverridesTheCopy() {
         rig.change(Scope.NODE, MOVED);
@@ -92,6 +116,12 @@ class RememberedValuesTest {
         start();
 
         assertThat(part.has).isEmpty();
+    }
+
+    private void start(NodeFile node, String key) {
+        part = new FakePart(key);
+        rig = new ReconfigurationRig(home, node);
+        rig.reconfiguration.add(part);
     }
 
     private void start() {

@@ -8,6 +8,7 @@ import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.node.SecretValues;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.listener.ListenerPlan.Assignment;
@@ -26,12 +27,16 @@ import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.network.SocketServerConfigs;
 import org.apache.kafka.raft.KRaftConfigs;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adds, removes and changes the listeners of a running role: addresses, protocols, advertised endpoints and
  * security settings. Immutable; called on the reconfiguration thread.
  */
 final class DynamicListenerConfig implements NodeReconfigurable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DynamicListenerConfig.class);
     private static final Set<String> KEYS = Set.of(
             SocketServerConfigs.LISTENERS_CONFIG,
             SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG,
@@ -120,11 +125,11 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                 .ifPresentOrElse(
                         existing -> prepareChanged(
                                 prepared, existing, new Listener.Setup(endpoint, settings, null, acceptor), change),
-                        () -> prepareNew(prepared, new Listener.Setup(endpoint, settings, null, acceptor)));
+                        () -> prepareNew(prepared, new Listener.Setup(endpoint, settings, null, acceptor), change));
     }
 
-    private void prepareNew(PreparedListeners prepared, Listener.Setup setup) {
-        ListenerChannels channels = channels(setup);
+    private void prepareNew(PreparedListeners prepared, Listener.Setup setup, ConfigChange change) {
+        ListenerChannels channels = channels(null, setup, change);
         int networkThreads = setup.settings().networkThreads();
         prepared.add(
                 setup.with(channels), socketServer.isOpen() ? processors(setup, channels, networkThreads) : List.of());
@@ -146,7 +151,7 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                 && change.keys().stream().noneMatch(key -> affectsNewConnections(setup.configured(), key));
         int networkThreads = before.settings().networkThreads();
         ListenerSettings kept = (isSame ? before.settings() : setup.settings()).withNetworkThreads(networkThreads);
-        ListenerChannels channels = isSame ? null : channels(setup);
+        ListenerChannels channels = isSame ? null : channels(before, setup, change);
         boolean isDrained = socketServer.isOpen() && setup.settings().isDrainedOnChange() && isOtherSecurity;
         prepared.change(
                 existing,
@@ -171,6 +176,25 @@ final class DynamicListenerConfig implements NodeReconfigurable {
             return acceptor;
         } catch (CannotBindException e) {
             throw new ConfigException(e.getMessage());
+        }
+    }
+
+    private ListenerChannels channels(Listener.@Nullable Setup before, Listener.Setup setup, ConfigChange change) {
+        try {
+            return channels(setup);
+        } catch (RuntimeException | LinkageError fault) {
+            if (!change.isReplay() || !AwaitedSecurity.isNeeded(before, setup)) {
+                throw fault;
+            }
+            LOGGER.warn(
+                    "listener closes new connections until its stored security can be set up: listener={} reason={}",
+                    setup.configured().listener(),
+                    SecretValues.of(change.after())
+                            .hiddenIn(
+                                    fault instanceof ConfigException
+                                            ? String.valueOf(fault.getMessage())
+                                            : fault.toString()));
+            return socketServer.factory().channels(setup.configured(), setup.settings(), AwaitedSecurity.PARTS);
         }
     }
 

@@ -4,6 +4,7 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.change.PreparedChanges;
+import io.gregor.internal.node.NodeConfig;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,10 +19,17 @@ import java.util.stream.Collectors;
  */
 final class DynamicTransportConfig implements NodeReconfigurable {
     private final List<NodeReconfigurable> parts;
+    private final Runnable whenKnown;
 
     /** The parts are committed in this order. Only the first may fail then; the others refuse in {@code prepare}. */
-    DynamicTransportConfig(List<NodeReconfigurable> parts) {
+    DynamicTransportConfig(List<NodeReconfigurable> parts, Runnable whenKnown) {
         this.parts = List.copyOf(parts);
+        this.whenKnown = whenKnown;
+    }
+
+    @Override
+    public void known(NodeConfig now) {
+        whenKnown.run();
     }
 
     @Override

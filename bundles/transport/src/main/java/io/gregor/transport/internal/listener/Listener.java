@@ -341,6 +341,6 @@ final class Listener {
 
     /** The state as the shell shows it. */
     String stateWord() {
-        return state.word;
+        return isOpen() && AwaitedSecurity.isUsedBy(setup) ? "waiting" : state.word;
     }
 }

@@ -85,13 +85,15 @@ public final class SocketServer {
         this.transport = new TransportContext(role, config, faults, metrics);
     }
 
-    /** The settings that can change while the node runs. */
-    public NodeReconfigurable settings() {
-        return new DynamicTransportConfig(List.of(
-                new DynamicListenerConfig(this, transport),
-                new DynamicNetworkThreads(this),
-                new DynamicSocketConfig(transport, this::ports),
-                new DynamicConnectionLimits(this, transport)));
+    /** The settings that can change. Runs {@code whenKnown} once they have the dynamic values that the node knows. */
+    public NodeReconfigurable settings(Runnable whenKnown) {
+        return new DynamicTransportConfig(
+                List.of(
+                        new DynamicListenerConfig(this, transport),
+                        new DynamicNetworkThreads(this),
+                        new DynamicSocketConfig(transport, this::ports),
+                        new DynamicConnectionLimits(this, transport)),
+                whenKnown);
     }
 
     /** The receiver of frames; empty while dispatch is not registered. */

@@ -20,7 +20,7 @@ class DynamicTransportConfigTest {
     @Test
     void eachPartReceivesOnlyItsOwnKeys() {
         DynamicTransportConfig settings =
-                new DynamicTransportConfig(List.of(new Part("a"), new Part("b"), new Part("c")));
+                new DynamicTransportConfig(List.of(new Part("a"), new Part("b"), new Part("c")), () -> {});
 
         CompletableFuture<String> after = settings.prepare(change("a", "c")).commit();
 
@@ -32,7 +32,8 @@ class DynamicTransportConfigTest {
 
     @Test
     void nothingIsLeftBehindWhenALaterPartRefuses() {
-        DynamicTransportConfig settings = new DynamicTransportConfig(List.of(new Part("a"), new Part("refused")));
+        DynamicTransportConfig settings =
+                new DynamicTransportConfig(List.of(new Part("a"), new Part("refused")), () -> {});
 
         assertThatThrownBy(() -> settings.prepare(change("a", "refused"))).isInstanceOf(ConfigException.class);
 
@@ -41,7 +42,8 @@ class DynamicTransportConfigTest {
 
     @Test
     void theOthersAreUndoneWhenTheFirstFailsToCommit() {
-        DynamicTransportConfig settings = new DynamicTransportConfig(List.of(new Part("failing"), new Part("b")));
+        DynamicTransportConfig settings =
+                new DynamicTransportConfig(List.of(new Part("failing"), new Part("b")), () -> {});
         PreparedChange prepared = settings.prepare(change("failing", "b"));
 
         assertThatThrownBy(prepared::commit).hasMessage("failed");

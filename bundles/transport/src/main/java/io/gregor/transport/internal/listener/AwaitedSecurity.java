@@ -1,0 +1,62 @@
+package io.gregor.transport.internal.listener;
+
+import io.gregor.api.security.Authenticators;
+import io.gregor.api.security.ChannelLayer;
+import io.gregor.api.security.ListenerAuthenticator;
+import io.gregor.transport.internal.security.ListenerChannels;
+import io.gregor.transport.internal.security.SecurityParts;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands in for stored security that cannot be set up yet, and closes each new connection. Keeping the previous security
+ * could admit clients that the stored one rejects. {@link ListenerSecurityRenewal} ends the wait. Immutable.
+ */
+final class AwaitedSecurity {
+    private static final String WAITING = "the listener waits for its stored security";
+
+    private static final ChannelLayer LAYER = connection -> {
+        throw new IOException(WAITING);
+    };
+    private static final ListenerAuthenticator AUTHENTICATOR = (layer, connection) -> {
+        throw new IllegalStateException(WAITING);
+    };
+    private static final Authenticators AUTHENTICATORS = security -> AUTHENTICATOR;
+
+    static final SecurityParts PARTS = new SecurityParts(security -> LAYER, AUTHENTICATORS, "", null);
+
+    private AwaitedSecurity() {}
+
+    static boolean isUsedBy(Listener.Setup setup) {
+        ListenerChannels channels = setup.channels();
+        return channels != null && PARTS.areSame(channels.parts());
+    }
+
+    /**
+     * Whether a listener waits if its stored setup fails. Otherwise the values are not applied: a new listener is not
+     * added, and an existing one keeps security of the same kind.
+     *
+     * @param before null for a new listener
+     */
+    static boolean isNeeded(Listener.@Nullable Setup before, Listener.Setup stored) {
+        if (before == null) {
+            return needsPlugin(stored);
+        }
+        return !kind(before).equals(kind(stored))
+                || isUsedBy(before)
+                || (before.channels() == null && needsPlugin(stored));
+    }
+
+    private static boolean needsPlugin(Listener.Setup setup) {
+        return !setup.settings().channelLayer().isEmpty()
+                || !setup.settings().authenticator().isEmpty();
+    }
+
+    private static List<String> kind(Listener.Setup setup) {
+        return List.of(
+                setup.configured().securityProtocol().name,
+                setup.settings().channelLayer(),
+                setup.settings().authenticator());
+    }
+}
