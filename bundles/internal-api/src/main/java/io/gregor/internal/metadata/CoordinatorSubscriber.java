@@ -91,7 +91,9 @@ public final class CoordinatorSubscriber implements MetadataSubscriber {
             return;
         }
         LocalReplicaChanges changes = changed.localChanges(brokerId);
-        changes.deletes().forEach(removed -> coordinator.onResignation(removed.partition(), OptionalInt.empty()));
+        MovedReplicas.awayFrom(brokerId, topics).stream()
+                .filter(moved -> moved.topic().equals(topic))
+                .forEach(moved -> coordinator.onResignation(moved.partition(), OptionalInt.empty()));
         changes.electedLeaders()
                 .forEach((partition, info) ->
                         coordinator.onElection(partition.partition(), info.partition().leaderEpoch));

@@ -87,6 +87,21 @@ class CoordinatorSubscriberTest {
     }
 
     @Test
+    void resignsWithoutAnEpochWhenASnapshotHasTheReplicaElsewhere() {
+        TopicRecord other = new TopicRecord().setName("other").setTopicId(Uuid.randomUuid());
+        publish(topic(), partition(0, ME), other, partition(1, ME).setTopicId(other.topicId()));
+        notifications.clear();
+        MetadataDelta snapshot = new MetadataDelta.Builder().setImage(image).build();
+        List.of(topic(), elsewhere(0), elsewhere(2), other, elsewhere(1).setTopicId(other.topicId()))
+                .forEach(snapshot::replay);
+        snapshot.finishSnapshot();
+
+        subscriber.follow(snapshot, snapshot.apply(MetadataProvenance.EMPTY));
+
+        assertThat(notifications).containsExactly("resigned 0 for good", "metadata");
+    }
+
+    @Test
     void resignsWithoutAnEpochWhenTheTopicIsDeleted() {
         publish(topic(), partition(0, ME), partition(1, OTHER));
         notifications.clear();
@@ -148,6 +163,13 @@ class CoordinatorSubscriberTest {
                 .setLeader(leader)
                 .setLeaderEpoch(5)
                 .setPartitionEpoch(1);
+    }
+
+    private static PartitionRecord elsewhere(int index) {
+        return partition(index, OTHER)
+                .setReplicas(List.of(OTHER))
+                .setDirectories(List.of(Uuid.randomUuid()))
+                .setIsr(List.of(OTHER));
     }
 
     private static PartitionChangeRecord change(int index) {

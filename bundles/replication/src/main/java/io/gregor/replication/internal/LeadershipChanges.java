@@ -1,6 +1,7 @@
 package io.gregor.replication.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.metadata.MovedReplicas;
 import io.gregor.replication.internal.fetcher.FetcherConfig;
 import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
@@ -85,6 +86,7 @@ final class LeadershipChanges implements AutoCloseable {
     /** Applies the part of a delta that concerns this broker. */
     void apply(TopicsDelta delta) {
         LocalReplicaChanges changes = delta.localChanges(broker.id());
+        changes.deletes().addAll(MovedReplicas.awayFrom(broker.id(), delta));
         synchronized (lock) {
             if (isFirstDelta) {
                 isFirstDelta = false;

@@ -77,6 +77,24 @@ class LeadershipChangesTest extends ReplicaManagerFixture {
     }
 
     @Test
+    void snapshotDeletesTheReplicasThatHaveMovedAway() {
+        broker.produce(ONE, ALONE, records("kept"));
+        LogManager logs = broker.partition(ALONE).broker().logs().manager();
+
+        broker.loadSnapshot(
+                topic(ALONE),
+                partition(ALONE, List.of(1), List.of(1)),
+                topic(SHARED),
+                partition(SHARED, List.of(2), List.of(2)).setLeaderEpoch(6).setPartitionEpoch(9),
+                topic(FOLLOWED),
+                partition(FOLLOWED, List.of(2), List.of(2)).setPartitionEpoch(9));
+
+        assertThat(broker.produceError(ONE, SHARED, records("a"))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(logs.allLogs()).extracting(log -> log.topicPartition()).containsExactly(ALONE.topicPartition());
+        assertThat(broker.fetch(from(ALONE, 0)).highWatermark).isEqualTo(1);
+    }
+
+    @Test
     void partitionsOfAFailedDirectoryAreOffline() {
         String parent =
                 broker.replicas.log(ALONE.topicPartition()).orElseThrow().parentDir();

@@ -251,7 +251,18 @@ final class TestBroker implements AutoCloseable {
 
     /** Applies changes of the metadata as the loader would. */
     void apply(ApiMessage... records) {
+        apply(delta(records));
+    }
+
+    /** Replaces the metadata as the loader does for a snapshot. */
+    void loadSnapshot(ApiMessage... records) {
         MetadataDelta delta = delta(records);
+        delta.replay(metadataVersion());
+        delta.finishSnapshot();
+        apply(delta);
+    }
+
+    private void apply(MetadataDelta delta) {
         image = delta.apply(MetadataProvenance.EMPTY);
         metadata.setImage(image);
         if (delta.topicsDelta() != null) {
@@ -262,14 +273,18 @@ final class TestBroker implements AutoCloseable {
     private MetadataDelta delta(ApiMessage... records) {
         MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
         if (image.isEmpty()) {
-            delta.replay(new FeatureLevelRecord()
-                    .setName(MetadataVersion.FEATURE_NAME)
-                    .setFeatureLevel(MetadataVersion.latestTesting().featureLevel()));
+            delta.replay(metadataVersion());
         }
         for (ApiMessage record : records) {
             delta.replay(record);
         }
         return delta;
+    }
+
+    private static FeatureLevelRecord metadataVersion() {
+        return new FeatureLevelRecord()
+                .setName(MetadataVersion.FEATURE_NAME)
+                .setFeatureLevel(MetadataVersion.latestTesting().featureLevel());
     }
 
     /** Takes a directory offline as storage does: the partitions first. */
