@@ -32,7 +32,7 @@ public final class LogsSubscriber implements MetadataSubscriber {
             return;
         }
         for (ConfigResource resource : delta.configsDelta().changes().keySet()) {
-            if (resource.type() == ConfigResource.Type.TOPIC && image.topics().getTopic(resource.name()) != null) {
+            if (resource.type() == ConfigResource.Type.TOPIC && !isDeleted(resource.name(), delta, image)) {
                 try {
                     logs.topicConfigChanged(resource.name(), image.configs().configProperties(resource));
                 } catch (RuntimeException e) {
@@ -40,5 +40,11 @@ public final class LogsSubscriber implements MetadataSubscriber {
                 }
             }
         }
+    }
+
+    /** If the delta also creates a topic of this name, the logs are still those of the deleted one. */
+    private static boolean isDeleted(String topic, MetadataDelta delta, MetadataImage image) {
+        return image.topics().getTopic(topic) == null
+                || (delta.topicsDelta() != null && delta.topicsDelta().topicWasDeleted(topic));
     }
 }
