@@ -45,12 +45,17 @@ public final class PendingResponse {
         return new PendingResponse(null, null, bytes, errorCounts);
     }
 
-    /** The error response of the request's API. Closes the connection if the API has none. */
+    /** The error response of the request's API. Closes the connection if there is none for this request. */
     public static PendingResponse error(DispatchedRequest request, Throwable fault) {
-        AbstractResponse error = ResponseErrors.errorResponse(request.parsedBody(), fault);
-        return error == null
-                ? new PendingResponse(null, null, null, ResponseErrors.errorCounts(request.parsedBody(), fault))
-                : of(error);
+        try {
+            AbstractResponse error = ResponseErrors.errorResponse(request.parsedBody(), fault);
+            return error == null
+                    ? new PendingResponse(null, null, null, ResponseErrors.errorCounts(request.parsedBody(), fault))
+                    : of(error);
+        } catch (RuntimeException oddBody) {
+            LOGGER.debug("error response could not be built; the connection is closed: {}", request, oddBody);
+            return closing();
+        }
     }
 
     /** The error response for a request or response that a filter refuses. */

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.api.FilteredRequest;
 import io.gregor.api.Request;
 import io.gregor.api.RequestFilter;
+import io.gregor.dispatch.internal.Frames;
 import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.request.OutgoingResponse;
 import io.gregor.testing.FakeBundle;
 import io.gregor.testing.FakeReference;
 import java.time.Duration;
@@ -15,6 +17,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.HeartbeatResponse;
@@ -65,6 +71,23 @@ class FilterFaultsTest {
 
         assertThat(node.seen).containsExactly("/before");
         assertThat(node.error()).isEqualTo(Errors.POLICY_VIOLATION);
+    }
+
+    @Test
+    void closedFilterClosesTheConnectionOfARequestThatHasNoErrorResponse() {
+        node.services.add(request -> node.seen.add("handler"), 0, ApiKeys.PRODUCE.id);
+        node.filters.add(counting(), ApiKeys.PRODUCE.id, "filter.fails", "closed");
+        ProduceRequestData withoutRecords = new ProduceRequestData().setAcks((short) 1);
+        withoutRecords
+                .topicData()
+                .add(new TopicProduceData()
+                        .setName("t")
+                        .setPartitionData(List.of(new PartitionProduceData().setRecords(null))));
+
+        node.take(Frames.of(ApiKeys.PRODUCE, 9, withoutRecords));
+
+        assertThat(node.posted().kind()).isEqualTo(OutgoingResponse.Kind.CLOSE);
+        assertThat(node.seen).isEmpty();
     }
 
     @Test
