@@ -35,13 +35,20 @@ final class FrameDelivery {
         return slot.current();
     }
 
-    /** Hands a frame over; blocks while the request channel is full. */
+    /** Hands a frame over; blocks while the request channel is full. Only a queued request keeps its memory. */
     FrameResult deliver(
             FrameIntake intake, ClientConnection connection, ByteBuffer frame, long nowNs, Runnable releaser) {
         unsettled = moreFollow;
-        FrameResult result = moreFollow
-                ? intake.takeInTurn(connection, frame, nowNs, releaser)
-                : intake.take(connection, frame, nowNs, releaser);
+        FrameResult result = FrameResult.CLOSE;
+        try {
+            result = moreFollow
+                    ? intake.takeInTurn(connection, frame, nowNs, releaser)
+                    : intake.take(connection, frame, nowNs, releaser);
+        } finally {
+            if (result != FrameResult.QUEUED) {
+                releaser.run();
+            }
+        }
         handedOver |= result == FrameResult.QUEUED;
         counters.framesReceived.add(1, nowNs);
         counters.excludeFromIoTime(time.nanoseconds() - nowNs);

@@ -164,7 +164,7 @@ final class FrameReader {
         return frame.flip();
     }
 
-    /** Returns the action that releases the memory of the complete frame. */
+    /** Returns the action that releases the memory of the complete frame. The action is idempotent. */
     Runnable releaser() {
         Reservation held = reservation;
         return held == null ? FrameReader::nothingReserved : () -> memory.release(held);
