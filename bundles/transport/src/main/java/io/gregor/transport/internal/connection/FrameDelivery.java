@@ -38,7 +38,6 @@ final class FrameDelivery {
     /** Hands a frame over; blocks while the request channel is full. Only a queued request keeps its memory. */
     FrameResult deliver(
             FrameIntake intake, ClientConnection connection, ByteBuffer frame, long nowNs, Runnable releaser) {
-        unsettled = moreFollow;
         FrameResult result = FrameResult.CLOSE;
         try {
             result = moreFollow
@@ -49,7 +48,10 @@ final class FrameDelivery {
                 releaser.run();
             }
         }
-        handedOver |= result == FrameResult.QUEUED;
+        if (result == FrameResult.QUEUED) {
+            unsettled = moreFollow;
+            handedOver = true;
+        }
         counters.framesReceived.add(1, nowNs);
         counters.excludeFromIoTime(time.nanoseconds() - nowNs);
         return result;

@@ -19,6 +19,8 @@ import org.apache.kafka.server.fault.FaultHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FrameDeliveryTest {
     private static final int FRAME_BYTES = 30;
@@ -95,6 +97,28 @@ class FrameDeliveryTest {
         assertThatThrownBy(() -> deliver(false, FrameDeliveryTest::fail)).hasMessage("planned");
 
         assertThat(memory.reservedBytes()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(FrameResult.class)
+    void handlerIsWokenWhateverBecomesOfTheLastFrameOfATurn(FrameResult last) {
+        deliver(true, () -> FrameResult.QUEUED);
+        deliver(false, () -> last);
+
+        delivery.settle();
+
+        assertThat(intake.needsWakeUp).isFalse();
+        assertThat(intake.endedTurns).isEqualTo(last == FrameResult.QUEUED ? 0 : 1);
+    }
+
+    @Test
+    void handlerIsWokenThoughTheLastFrameOfATurnFails() {
+        deliver(true, () -> FrameResult.QUEUED);
+        assertThatThrownBy(() -> deliver(false, FrameDeliveryTest::fail)).hasMessage("planned");
+
+        delivery.settle();
+
+        assertThat(intake.needsWakeUp).isFalse();
     }
 
     private void deliver(boolean moreFollow, Supplier<FrameResult> outcome) {
