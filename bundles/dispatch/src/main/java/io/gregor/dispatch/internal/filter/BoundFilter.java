@@ -114,7 +114,11 @@ public final class BoundFilter {
             return;
         }
         metrics.fault();
-        circuitBreaker.fault(apiKey, fault);
+        if (thrown == null && ns > budget.timeNs()) {
+            circuitBreaker.slowCall(apiKey, ns, fault);
+        } else {
+            circuitBreaker.fault(apiKey, fault);
+        }
         if (thrown != null) {
             LOGGER.debug("filter failed: filter={} apiKey={}", name(), apiKey, thrown);
         }

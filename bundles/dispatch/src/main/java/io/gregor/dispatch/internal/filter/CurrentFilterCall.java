@@ -133,7 +133,8 @@ final class CurrentFilterCall {
     }
 
     /**
-     * Abandons the call if it is over its limit. Returns null if it is not, or has just returned. Watchdog thread only.
+     * Abandons the call if it is over its limit and {@link #hasMoved} has seen it. Returns null otherwise, or if it has
+     * just returned. Watchdog thread only.
      */
     @Nullable
     LostCall take(long nowNs) {
@@ -142,7 +143,7 @@ final class CurrentFilterCall {
         FilterExecution of = execution;
         int place = at;
         long tookNs = nowNs - startNs;
-        if (!isInside(seen) || called == null || of == null || tookNs < called.limitNs()) {
+        if (!isInside(seen) || seen != seenNumber || called == null || of == null || tookNs < called.limitNs()) {
             return null;
         }
         return NUMBER.compareAndSet(this, seen, TAKEN) ? new LostCall(thread, called, of, place, tookNs) : null;

@@ -37,6 +37,9 @@ final class FilterCircuitBreaker {
     @GuardedBy("this")
     private int notLogged;
 
+    @GuardedBy("this")
+    private long lastSlowEndNs;
+
     private volatile @Nullable String reason;
 
     /** @param title the filter's name and bundle, for the log */
@@ -47,6 +50,7 @@ final class FilterCircuitBreaker {
         this.window = new FaultWindow(
                 settings.budget().faults(), settings.budget().window().toNanos());
         this.nextLineNs = clockNs.getAsLong();
+        this.lastSlowEndNs = nextLineNs;
         if (!settings.wrong().isEmpty()) {
             reason = settings.wrong();
             LOGGER.warn(
@@ -61,6 +65,18 @@ final class FilterCircuitBreaker {
     @Nullable
     String reason() {
         return reason;
+    }
+
+    /** Records a slow call. Those that overlap are one fault, because a pause of the process delays them all. */
+    void slowCall(short apiKey, long callNs, String what) {
+        long nowNs = clockNs.getAsLong();
+        synchronized (this) {
+            if (nowNs - lastSlowEndNs < callNs) {
+                return;
+            }
+            lastSlowEndNs = nowNs;
+        }
+        fault(apiKey, what);
     }
 
     /** Records a fault, and trips if it reaches the limit. */

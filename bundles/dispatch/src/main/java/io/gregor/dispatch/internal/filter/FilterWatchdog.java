@@ -14,8 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Shared: any thread; see {@code slot} and {@code check}. Tracks the filter call of each handler thread of a role, and
- * abandons calls that exceed their limits. The watchdog thread exists only while filters are registered. It checks once
+ * abandons calls that exceed their limits. The watchdog thread exists only while filters are registered. It checks twice
  * per shortest limit, so it finds each call before its deadline. Without calls it sleeps until woken.
+ *
+ * <p>If a call is overdue when it is first found, the whole process was paused. That call has until the next check.
  */
 public final class FilterWatchdog {
     /** There is nothing to watch. */
@@ -135,12 +137,14 @@ public final class FilterWatchdog {
                 lost.execution().lost(lost.at());
             } else if (slot.thread().isAlive()) {
                 moved |= slot.hasMoved();
-                waitNs = Math.min(waitNs, slot.leftNs(nowNs));
+                long leftNs = slot.leftNs(nowNs);
+                waitNs = leftNs > 0 ? Math.min(waitNs, leftNs) : waitNs;
             } else {
                 slots.remove(slot);
             }
         }
-        return moved ? Math.max(1, Math.min(waitNs, shortestLimitNs)) : waitNs;
+        long limitNs = shortestLimitNs;
+        return moved && limitNs != NO_LIMIT ? Math.min(waitNs, limitNs / 2) : waitNs;
     }
 
     /** Waits, up to the limit, until no thread is inside a removed filter. */

@@ -3,13 +3,16 @@ package io.gregor.dispatch.internal.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gregor.api.Request;
 import io.gregor.api.RequestFilter;
+import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.testing.FakeReference;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,7 @@ class FilterWatchdogTest {
                 }),
                 HEARTBEAT);
         Thread lost = stuckThread();
+        checkUntilReplaced(0);
 
         passMs(LIMIT_MS);
         checkUntilReplaced(1);
@@ -100,7 +104,7 @@ class FilterWatchdogTest {
     }
 
     @Test
-    void checksAsOftenAsTheShortestLimitAndNeverWithoutCalls() {
+    void checksAtTheDeadlineOfACallAndNeverWithoutCalls() {
         node.filters.registry.close();
         await().atMost(PATIENCE).until(() -> !isThreadThere());
         FilterWatchdog watchdog = new FilterWatchdog("unused", lost -> "", node.filters.nowNs::get, () -> 0);
@@ -117,6 +121,45 @@ class FilterWatchdogTest {
         assertThat(watchdog.check(node.filters.nowNs.get())).isEqualTo(TimeUnit.MILLISECONDS.toNanos(500));
         slot.end();
         assertThat(watchdog.check(node.filters.nowNs.get())).isEqualTo(FilterWatchdog.NO_LIMIT);
+    }
+
+    @Test
+    void callIsAbandonedAfterAPauseOfTheProcessOnlyIfItStillDoesNotReturn() {
+        AtomicReference<Request> request = new AtomicReference<>();
+        node.handler(request::set);
+        node.heartbeat();
+        FilterWatchdog watchdog = new FilterWatchdog("unused", lost -> "", node.filters.nowNs::get, () -> 0);
+        BoundFilter filter = unregisteredFilter();
+        FilterExecution execution =
+                new FilterExecution((DispatchedRequest) request.get(), watchdog, new RoleTopicNames(), 1);
+        watchdog.slot().begin(filter, execution, 0);
+
+        passMs(10 * LIMIT_MS);
+        long waitNs = watchdog.check(node.filters.nowNs.get());
+        assertThat(filter.circuitBreaker().reason()).isNull();
+        assertThat(waitNs).isGreaterThanOrEqualTo(filter.limitNs() / 2);
+
+        passMs(LIMIT_MS);
+        watchdog.check(node.filters.nowNs.get());
+        assertThat(filter.circuitBreaker().reason()).contains("did not return");
+    }
+
+    @Test
+    void pauseOfTheProcessIsOneFaultHoweverManyCallsItDelays() {
+        BoundFilter filter = unregisteredFilter();
+        long pauseNs = TimeUnit.SECONDS.toNanos(1);
+
+        node.filters.nowNs.addAndGet(pauseNs);
+        for (int thread = 0; thread < 8; thread++) {
+            filter.recordCall((short) HEARTBEAT, pauseNs, 0, null);
+        }
+        assertThat(filter.circuitBreaker().reason()).isNull();
+
+        for (int call = 0; call < 4; call++) {
+            node.filters.nowNs.addAndGet(pauseNs);
+            filter.recordCall((short) HEARTBEAT, pauseNs, 0, null);
+        }
+        assertThat(filter.circuitBreaker().reason()).contains("the last of 5 faults");
     }
 
     @Test
@@ -159,6 +202,14 @@ class FilterWatchdogTest {
 
         assertThat(node.filters.closed).hasSize(1);
         assertThat(node.error()).isEqualTo(Errors.NONE);
+    }
+
+    private BoundFilter unregisteredFilter() {
+        return new BoundFilter(
+                new FakeReference<>(1, 0, Map.of("api.key", HEARTBEAT), null),
+                node.filters,
+                new FilterOrder(0, 1, 1, "", ""),
+                node.filters.nowNs::get);
     }
 
     private RequestFilter stuckOnRequest() {
