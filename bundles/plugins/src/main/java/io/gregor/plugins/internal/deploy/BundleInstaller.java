@@ -99,11 +99,11 @@ public final class BundleInstaller {
         };
     }
 
-    /** Uninstalls a plugin. A bundle of the distribution is only stopped. */
-    void uninstall(PluginBundle plugin) {
+    /** Uninstalls a plugin. A bundle of the distribution is only stopped. Returns false if the stop hangs. */
+    boolean uninstall(PluginBundle plugin) {
         Bundle bundle = plugin.bundle();
         if (bundle == null) {
-            return;
+            return true;
         }
         if (!plugin.isStock()) {
             plugin.installed(null);
@@ -121,6 +121,8 @@ public final class BundleInstaller {
             LOGGER.warn("bundle did not stop cleanly: plugin={} reason={}", plugin, RootCause.line(fault));
         } catch (PluginCalls.Stuck stuck) {
             LOGGER.warn("bundle stays installed until its code returns: plugin={} reason={}", plugin, stuck.reason());
+            return false;
         }
+        return true;
     }
 }

@@ -117,12 +117,16 @@ public final class ReplacedPluginDrainer {
                 TimeUnit.NANOSECONDS.toMillis(nowNs - drain.beganNs));
     }
 
-    /** Stops a bundle that has no requests in flight, and clears its serving state. */
+    /**
+     * Stops a bundle that has no requests in flight, and clears its serving state. If the stop hangs, the state stays,
+     * because the bundle's services are still registered.
+     */
     public void stopNow(PluginBundle plugin) {
         long bundleId = plugin.bundleId();
         activated.release(plugin);
-        installer.uninstall(plugin);
-        servingStates.update(Map.of(bundleId, ServingState.LIVE));
+        if (installer.uninstall(plugin)) {
+            servingStates.update(Map.of(bundleId, ServingState.LIVE));
+        }
     }
 
     private static final class Drain {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.ServingBundles;
+import io.gregor.internal.plugin.ServingState;
 import io.gregor.testing.Fake;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +23,7 @@ class ReplacedPluginDrainerTest {
 
     private long inFlight;
     private long nowNs;
-    private final Map<String, Integer> calls = new HashMap<>();
+    private final Map<String, Integer> calls = new ConcurrentHashMap<>();
     private final PluginCalls plugins = new PluginCalls(PluginCalls.LIMIT);
     private final RoleServingStates servingStates = new RoleServingStates();
     private final ReplacedPluginDrainer drainer = new ReplacedPluginDrainer(
@@ -66,6 +69,34 @@ class ReplacedPluginDrainerTest {
         assertThat(calls).containsEntry("stop", 1);
     }
 
+    @Test
+    void stoppedBundleLosesItsServingState() {
+        servingStates.update(Map.of(7L, ServingState.REPLACED));
+
+        drainer.stopNow(stock());
+
+        assertThat(servingStates.of(7)).isEqualTo(ServingState.LIVE);
+    }
+
+    @Test
+    void bundleWhoseStopDoesNotReturnStaysOutOfService() {
+        CountDownLatch mayStop = new CountDownLatch(1);
+        PluginCalls impatient = new PluginCalls(Duration.ofMillis(1));
+        ReplacedPluginDrainer hasty = new ReplacedPluginDrainer(
+                servingStates,
+                new ActivatedServices(impatient),
+                new BundleInstaller(Fake.of(BundleContext.class, Map.of()), impatient),
+                Time.SYSTEM,
+                () -> SWAP_TIMEOUT_MS);
+        PluginBundle hanging = stock(mayStop);
+        servingStates.update(Map.of(7L, ServingState.STAGED));
+
+        hasty.stopNow(hanging);
+        mayStop.countDown();
+
+        assertThat(servingStates.of(7)).isEqualTo(ServingState.STAGED);
+    }
+
     private void passMs(long ms) {
         nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
     }
@@ -81,13 +112,20 @@ class ReplacedPluginDrainerTest {
     }
 
     private PluginBundle stock() {
+        return stock(new CountDownLatch(0));
+    }
+
+    private PluginBundle stock(CountDownLatch mayStop) {
         return PluginBundle.ofStock(Fake.of(Bundle.class, (proxy, method, arguments) -> {
             calls.merge(method.getName(), 1, Integer::sum);
             return switch (method.getName()) {
                 case "getBundleId" -> 7L;
                 case "getVersion" -> new Version(1, 0, 0);
                 case "getSymbolicName", "getLocation" -> "io.gregor.handlers-data";
-                case "stop" -> null;
+                case "stop" -> {
+                    mayStop.await();
+                    yield null;
+                }
                 default -> throw Fake.unexpected(method.getName());
             };
         }));
