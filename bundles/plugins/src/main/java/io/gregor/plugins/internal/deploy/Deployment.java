@@ -72,7 +72,7 @@ public final class Deployment {
         try {
             Optional<JarIntake.CheckedJar> taken = parts.intake().take(file);
             if (taken.isEmpty()) {
-                refused.incomplete(file, parts.time().milliseconds());
+                refused.incomplete(file, parts.time().hiResClockMs());
                 LOGGER.debug("jar is incomplete, waiting for the rest: file={}", file);
                 return;
             }
@@ -281,7 +281,7 @@ public final class Deployment {
         RefusedJarException incomplete = new RefusedJarException(
                 "it is incomplete: its directory or one of its entries cannot be read",
                 "copy it again under a temporary name, then rename it");
-        refused.expireIncomplete(parts.time().milliseconds()).forEach(file -> refuse(file, incomplete));
+        refused.expireIncomplete(parts.time().hiResClockMs()).forEach(file -> refuse(file, incomplete));
     }
 
     /** Removes the plugin with this symbolic name or file name, and renames its jar to {@code *.removed}. */

@@ -27,7 +27,7 @@ final class Trial {
     private final CompletableFuture<Outcome> begun;
     private @Nullable TrialJudge judge;
     private long beganMs;
-    private long nextSampleMs;
+    private long nextSampleMs = Long.MIN_VALUE;
     private boolean isLeftOpen;
     private boolean isOfRollout;
     private volatile String fault = "";

@@ -148,7 +148,7 @@ public final class Trials {
             if (trial.judge() == null) {
                 checkReadiness(trial);
                 nextMs = SOON_MS;
-            } else if (trial.isDue(time.milliseconds())) {
+            } else if (trial.isDue(time.hiResClockMs())) {
                 judge(trial);
             }
         }
@@ -185,12 +185,12 @@ public final class Trials {
             return;
         }
         PluginBundle plugin = trial.plugin();
-        long nowMs = time.milliseconds();
+        long nowMs = time.hiResClockMs();
         trial.serves(new TrialJudge(trial.terms(), sample(trial, nowMs)), nowMs);
         parts.servingStates()
                 .update(Map.of(
                         plugin.bundleId(), ServingState.trial(trial.terms().sharePercent())));
-        plugin.become(State.TRIAL, "", nowMs);
+        plugin.become(State.TRIAL, "", time.milliseconds());
         plugin.trial(trial.lines(nowMs));
         trial.begun().complete(report.begun(trial, previous(trial)));
     }
@@ -205,7 +205,7 @@ public final class Trials {
 
     private void judge(Trial trial) {
         TrialJudge judge = Objects.requireNonNull(trial.judge());
-        long nowMs = time.milliseconds();
+        long nowMs = time.hiResClockMs();
         TrialSample sample = sample(trial, nowMs);
         String fault = (trial.isOfRollout() ? judge.faults(sample) : judge.evaluate(sample)).orElse("");
         if (trial.plugin().bundle() == null
@@ -227,7 +227,7 @@ public final class Trials {
     private void count(Trial trial) {
         TrialJudge judge = trial.judge();
         if (judge != null) {
-            judge.count(sample(trial, time.milliseconds()));
+            judge.count(sample(trial, time.hiResClockMs()));
         }
     }
 
