@@ -35,14 +35,23 @@ final class FrameDelivery {
         return slot.current();
     }
 
-    /** Hands a frame over; blocks while the request channel is full. */
+    /** Hands a frame over; blocks while the request channel is full. Only a queued request keeps its memory. */
     FrameResult deliver(
             FrameIntake intake, ClientConnection connection, ByteBuffer frame, long nowNs, Runnable releaser) {
-        unsettled = moreFollow;
-        FrameResult result = moreFollow
-                ? intake.takeInTurn(connection, frame, nowNs, releaser)
-                : intake.take(connection, frame, nowNs, releaser);
-        handedOver |= result == FrameResult.QUEUED;
+        FrameResult result = FrameResult.CLOSE;
+        try {
+            result = moreFollow
+                    ? intake.takeInTurn(connection, frame, nowNs, releaser)
+                    : intake.take(connection, frame, nowNs, releaser);
+        } finally {
+            if (result != FrameResult.QUEUED) {
+                releaser.run();
+            }
+        }
+        if (result == FrameResult.QUEUED) {
+            unsettled = moreFollow;
+            handedOver = true;
+        }
         counters.framesReceived.add(1, nowNs);
         counters.excludeFromIoTime(time.nanoseconds() - nowNs);
         return result;
