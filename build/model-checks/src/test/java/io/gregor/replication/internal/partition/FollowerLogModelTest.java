@@ -58,7 +58,7 @@ class FollowerLogModelTest {
         static PartitionRegistration ledBy(int leader, int epoch) {
             return new PartitionRegistration(new PartitionRecord()
                     .setReplicas(List.of(1, 2, 3))
-                    .setIsr(List.of(leader))
+                    .setIsr(leader == 1 ? List.of(1) : List.of(leader, 1))
                     .setLeader(leader)
                     .setLeaderEpoch(epoch)
                     .setPartitionEpoch(epoch));
