@@ -100,8 +100,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Only one thread runs at a time. With one processor, the others park instead of spinning. -->
-          <argLine>${argLine} -XX:ActiveProcessorCount=1 -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -Dsun.tools.attach.attachTimeout=600000</argLine>
+          <!-- Only one thread runs at a time. With one processor, the others park instead of spinning.
+               Lincheck reads the objects behind static fields, such as a comparator. -->
+          <argLine>${argLine} -XX:ActiveProcessorCount=1 -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -Dsun.tools.attach.attachTimeout=600000 --add-opens=java.base/java.util=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <lincheck.logLevel>ERROR</lincheck.logLevel>
           </systemPropertyVariables>

@@ -44,7 +44,7 @@ public abstract class ProcessorRace {
     private static final FaultHandler RETHROW = (message, fault) -> {
         throw new AssertionError(message, fault);
     };
-    private static final TransportContext TRANSPORT = new TransportContext(
+    static final TransportContext TRANSPORT = new TransportContext(
             Role.BROKER, CONFIG, Fake.of(NodeFaults.class, Map.of("fatal", RETHROW)), new Metrics());
     private static final ConnectionQuotas.ListenerQuota QUOTA =
             TRANSPORT.quotas().addListener(NAME, QuotaSettings.of(NAME, CONFIG.values()), false);
@@ -55,7 +55,7 @@ public abstract class ProcessorRace {
 
     private final List<Processor> processors = new ArrayList<>();
     final Processor first = addProcessor();
-    private final ClientConnection connection = connect();
+    final ClientConnection connection = connect();
     final Queue<OutgoingResponse.Kind> completed = new ConcurrentLinkedQueue<>();
     final Queue<OutgoingResponse.Kind> dropped = new ConcurrentLinkedQueue<>();
 
@@ -90,6 +90,14 @@ public abstract class ProcessorRace {
         ProcessorRoundRobin targets = new ProcessorRoundRobin();
         targets.replace(List.of(target));
         return targets;
+    }
+
+    static void limitConnections(int maxConnections) {
+        TRANSPORT
+                .quotas()
+                .limits(
+                        new ConnectionQuotas.Limits(maxConnections, Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of()),
+                        listener -> QuotaSettings.of(listener, CONFIG.values()));
     }
 
     final void throttle() {

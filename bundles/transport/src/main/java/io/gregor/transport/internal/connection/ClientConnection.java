@@ -190,7 +190,11 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
 
     @Override
     public boolean evict() {
-        return parts.accepted().evict() && orderClose();
+        boolean isEvicted = parts.accepted().evict();
+        if (isEvicted) {
+            orderClose(); // if it has closed meanwhile, the quotas have counted that as this eviction
+        }
+        return isEvicted;
     }
 
     boolean isCloseOrdered() {
