@@ -150,8 +150,6 @@ public final class ConnectionSet {
         counters.closed.add(1, transport.time().nanoseconds());
         try {
             connection.channel().close();
-        } catch (IOException | RuntimeException e) {
-            LOGGER.debug("closing a channel failed: connection={} reason={}", connection, e.toString());
         } finally {
             connection.key().cancel();
             connection.frames().close();

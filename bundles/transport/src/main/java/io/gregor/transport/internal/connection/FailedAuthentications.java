@@ -109,7 +109,7 @@ final class FailedAuthentications {
         try {
             connection.key().add(SelectionKey.OP_WRITE);
             connection.channel().sendAuthenticationFailure();
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             LOGGER.debug(
                     "sending the authentication failure failed: connection={} reason={}", connection, e.toString());
         } finally {

@@ -168,9 +168,9 @@ public final class SecureChannel {
         return connection.hasEnded();
     }
 
-    /** Sends the authenticator's error response to a refused client. */
-    public void sendAuthenticationFailure() throws IOException {
-        authenticator.handleAuthenticationFailure();
+    /** Sends the authenticator's error response to a refused client. Logs a failure, and never throws. */
+    public void sendAuthenticationFailure() {
+        quietly("sending the authentication failure", authenticator::handleAuthenticationFailure);
     }
 
     /**
@@ -233,36 +233,32 @@ public final class SecureChannel {
         return authenticator.principalSerde();
     }
 
-    /** Closes the authenticator, the layer and its socket. If a task is running, this happens when the task ends. */
-    public void close() throws IOException {
-        if (!connection.abandon(this::closeAfterTask)) {
+    /**
+     * Closes the authenticator, the layer and its socket. If a task is running, this happens when the task ends. Logs a
+     * failure, and never throws.
+     */
+    public void close() {
+        if (!connection.abandon(this::closeParts)) {
             closeParts();
         }
     }
 
-    private void closeAfterTask() {
+    private void closeParts() {
+        quietly("closing an authenticator", authenticator::close);
+        quietly("closing a channel", layer::close);
+        releasePrevious();
+        authenticators.release();
+        channels.layer().release();
+    }
+
+    /** For the last calls to a plugin's code, which can fail in any way, and which nobody waits for. */
+    private void quietly(String what, ConnectionSecurity.Call call) {
         try {
-            closeParts();
+            call.make();
         } catch (IOException | RuntimeException e) {
-            LOGGER.debug("closing a channel failed: connection={} reason={}", connection.id(), e.toString());
-        }
-    }
-
-    private void closeParts() throws IOException {
-        try {
-            authenticator.close();
-        } finally {
-            closeLayer();
-        }
-    }
-
-    private void closeLayer() throws IOException {
-        try {
-            layer.close();
-        } finally {
-            releasePrevious();
-            authenticators.release();
-            channels.layer().release();
+            LOGGER.debug("{} failed: connection={} reason={}", what, connection.id(), e.toString());
+        } catch (Error e) {
+            LOGGER.error("{} failed: connection={}", what, connection.id(), e);
         }
     }
 

@@ -43,6 +43,7 @@ class SecureChannelTest {
         private final String name = "authenticator " + opened.size();
         private boolean isComplete;
         private boolean refuses;
+        private boolean lacksAClass;
         private Runnable task;
         private Long sessionEndNs;
 
@@ -66,7 +67,7 @@ class SecureChannelTest {
 
         @Override
         public void handleAuthenticationFailure() {
-            calls.add(name + " sends the failure");
+            endWith("sends the failure");
         }
 
         @Override
@@ -91,7 +92,14 @@ class SecureChannelTest {
 
         @Override
         public void close() {
-            calls.add(name + " closes");
+            endWith("closes");
+        }
+
+        private void endWith(String call) {
+            calls.add(name + " " + call);
+            if (lacksAClass) {
+                throw new NoClassDefFoundError("planted");
+            }
         }
     }
 
@@ -141,6 +149,20 @@ class SecureChannelTest {
                         "authenticator 0 sends the failure",
                         "authenticator 0 closes",
                         "layer: close");
+    }
+
+    @Test
+    void anAuthenticatorsErrorAtTheEndDoesNotReachTheProcessor() {
+        SecureChannel channel = open();
+        opened.get(0).lacksAClass = true;
+        given.retire();
+
+        channel.sendAuthenticationFailure();
+        channel.close();
+
+        assertThat(calls)
+                .containsExactly("authenticator 0 sends the failure", "authenticator 0 closes", "layer: close");
+        assertThat(closed).containsExactly("authenticator of given", "layer of given");
     }
 
     @Test
@@ -234,12 +256,8 @@ class SecureChannelTest {
         layerIsReady = true;
         SecureChannel running = open();
         opened.get(0).task = () -> {
-            try {
-                running.close();
-                calls.add("asked to close");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            running.close();
+            calls.add("asked to close");
         };
         given.retire();
         running.advance();
