@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Holds the serving state of every bundle, and passes changes to the dispatcher of each role and to each
@@ -27,10 +28,7 @@ public final class RoleServingStates {
 
     public void add(Role role, ServingBundles serving) {
         roles.put(role, serving);
-        Map<Long, ServingState> now = states;
-        if (!now.isEmpty()) {
-            serving.servingStates(now);
-        }
+        catchUp(serving::servingStates);
     }
 
     public void remove(Role role, ServingBundles serving) {
@@ -39,14 +37,20 @@ public final class RoleServingStates {
 
     public void add(BundleUse use) {
         uses.add(use);
-        Map<Long, ServingState> now = states;
-        if (!now.isEmpty()) {
-            use.servingStates(now);
-        }
+        catchUp(use::servingStates);
     }
 
     public void remove(BundleUse use) {
         uses.remove(use);
+    }
+
+    /** Repeats until the states stand still, because those of an update can overtake the ones passed here. */
+    private void catchUp(Consumer<Map<Long, ServingState>> receiver) {
+        Map<Long, ServingState> passed = Map.of();
+        while (!passed.equals(states)) {
+            passed = states;
+            receiver.accept(passed);
+        }
     }
 
     public void add(DispatchView view) {

@@ -7,15 +7,21 @@ import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingState;
 import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RoleServingStatesTest {
     private final RoleServingStates servingStates = new RoleServingStates();
     private final List<Map<Long, ServingState>> reported = new ArrayList<>();
+
+    /** What the deployer does while states are on their way to a role. */
+    private final Queue<Runnable> overtaking = new ArrayDeque<>();
 
     @Test
     void publishesASwitchAtomicallyAndOmitsLiveBundles() {
@@ -38,6 +44,16 @@ class RoleServingStatesTest {
         assertThat(reported).containsExactly(Map.of(1L, ServingState.STAGED));
         assertThat(servingStates.hasAll(Set.of(Role.CONTROLLER))).isTrue();
         assertThat(servingStates.hasAll(Set.of(Role.CONTROLLER, Role.BROKER))).isFalse();
+    }
+
+    @Test
+    void aRoleAddedDuringASwitchEndsWithTheNewStates() {
+        servingStates.update(Map.of(1L, ServingState.STAGED));
+        overtaking.add(() -> servingStates.update(Map.of(1L, ServingState.LIVE)));
+
+        servingStates.add(Role.BROKER, serving());
+
+        assertThat(reported).last().isEqualTo(Map.of());
     }
 
     @Test
@@ -72,6 +88,7 @@ class RoleServingStatesTest {
                 new Class<?>[] {ServingBundles.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "servingStates" -> {
+                        Optional.ofNullable(overtaking.poll()).ifPresent(Runnable::run);
                         reported.add((Map<Long, ServingState>) arguments[0]);
                         yield null;
                     }
