@@ -19,7 +19,6 @@ import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.Timer;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.slf4j.Logger;
@@ -42,7 +41,8 @@ public final class SelectorLink implements CallSender.Link {
     };
 
     private final Endpoint target;
-    private final Timer timer;
+    private final Duration timeout;
+    private final long begunMs = Time.SYSTEM.hiResClockMs();
     private final Metrics metrics = new Metrics();
     private final Selector selector;
     private boolean isConnected;
@@ -50,7 +50,7 @@ public final class SelectorLink implements CallSender.Link {
     /** Does not connect yet. */
     public SelectorLink(Endpoint target, ChannelBuilder channels, Duration timeout) {
         this.target = target;
-        this.timer = Time.SYSTEM.timer(timeout);
+        this.timeout = timeout;
         this.selector = new Selector(
                 MAX_RESPONSE_BYTES,
                 Selector.NO_IDLE_TIMEOUT_MS,
@@ -128,14 +128,14 @@ public final class SelectorLink implements CallSender.Link {
     }
 
     private void poll() throws IOException {
-        timer.update();
-        if (timer.isExpired()) {
-            throw new IOException(CallSender.late(Duration.ofMillis(timer.timeoutMs())));
+        long remainingMs = timeout.toMillis() - (Time.SYSTEM.hiResClockMs() - begunMs);
+        if (remainingMs <= 0) {
+            throw new IOException(CallSender.late(timeout));
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new IOException("the calling node stops");
         }
-        selector.poll(timer.remainingMs());
+        selector.poll(remainingMs);
     }
 
     private String address() {
