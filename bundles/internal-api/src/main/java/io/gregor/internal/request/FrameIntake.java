@@ -11,7 +11,8 @@ public interface FrameIntake {
      * @param connection the connection that delivered the frame
      * @param frame the bytes after the length, from position to limit; handed over, not used by the caller again
      * @param nowNs {@code System.nanoTime} when the last byte had been read
-     * @param onRelease run once, on any thread, when the buffer is no longer used
+     * @param onRelease run on any thread when the buffer is no longer used. It must be idempotent, because the caller runs
+     *     it too unless the frame is queued
      * @return what the processor must do with the connection; bad bytes never cause an exception
      */
     FrameResult take(Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease);
