@@ -55,8 +55,7 @@ class Client:
             self.producer = Producer({**settings, "transactional.id": self.name, "transaction.timeout.ms": 20_000})
             self.producer.init_transactions(LIMIT_SECONDS)
         else:
-            # This producer can stall without an error, so it logs the changes of its state.
-            self.producer = Producer({**settings, "message.timeout.ms": 0, "debug": "eos", "log_level": 7})
+            self.producer = Producer({**settings, "message.timeout.ms": 0})
         threading.Thread(target=self.report_deliveries, daemon=True).start()
 
     def report_deliveries(self):

@@ -17,6 +17,9 @@ final class Producer {
     private final Writer writer;
     private final Queue<CompletableFuture<Long>> inFlight = new ArrayDeque<>();
 
+    /** Fails with the first send that fails. After a fatal error, librdkafka may never report the earlier ones. */
+    private final CompletableFuture<Void> failure = new CompletableFuture<>();
+
     Producer(Worker worker, Client client, boolean isTransactional) {
         this.client = client;
         work = worker.work;
@@ -34,6 +37,7 @@ final class Producer {
                 work.meter().acknowledged(Work.nowMs() - sentMs);
             } else {
                 writer.failed();
+                failure.completeExceptionally(error);
             }
         }));
     }
@@ -44,6 +48,9 @@ final class Producer {
 
     /** Returns whether the oldest record in flight has been acknowledged. Throws if a send has failed. */
     boolean collect() {
+        if (failure.isDone()) {
+            Work.await(failure, 0);
+        }
         int before = inFlight.size();
         while (!inFlight.isEmpty() && inFlight.peek().isDone()) {
             Work.await(inFlight.remove(), 0);
