@@ -30,7 +30,7 @@ public final class DisconnectListeners {
         for (ConnectionDisconnectListener listener : listeners) {
             try {
                 listener.onDisconnect(connection);
-            } catch (RuntimeException fault) {
+            } catch (RuntimeException | Error fault) {
                 LOGGER.error("a disconnect listener failed: connection={}", connection, fault);
             }
         }

@@ -110,8 +110,7 @@ final class FailedAuthentications {
             connection.key().add(SelectionKey.OP_WRITE);
             connection.channel().sendAuthenticationFailure();
         } catch (RuntimeException e) {
-            LOGGER.debug(
-                    "sending the authentication failure failed: connection={} reason={}", connection, e.toString());
+            LOGGER.debug("a refused client is gone: connection={} reason={}", connection, e.toString());
         } finally {
             closeAfterReading(connection);
         }

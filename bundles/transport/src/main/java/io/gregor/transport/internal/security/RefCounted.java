@@ -69,7 +69,7 @@ public final class RefCounted<T> {
     private void guarded(String what, Runnable call) {
         try {
             call.run();
-        } catch (RuntimeException | LinkageError fault) {
+        } catch (RuntimeException | Error fault) {
             LOGGER.error("a part of a listener's security could not be {}: part={}", what, part, fault);
         }
     }

@@ -16,6 +16,9 @@ class DisconnectListenersTest {
         disconnectListeners.add(connection -> {
             throw new IllegalStateException("planted");
         });
+        disconnectListeners.add(connection -> {
+            throw new AssertionError("planted");
+        });
         disconnectListeners.add(events::add);
 
         disconnectListeners.notifyDisconnect("127.0.0.1:9092-127.0.0.1:50000-0-1");

@@ -28,7 +28,7 @@ class RefCountedTest {
     @Test
     void isClosedAllTheSameIfItDoesNotRetire() {
         part.retire(retired -> {
-            throw new IllegalStateException("planted");
+            throw new AssertionError("planted");
         });
 
         assertThat(events).containsExactly("closed");
