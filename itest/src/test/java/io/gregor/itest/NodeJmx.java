@@ -65,6 +65,16 @@ public final class NodeJmx implements AutoCloseable {
         }
     }
 
+    /** The bytes that the live threads whose names begin like this have allocated. */
+    public long allocatedBytes(String beginning) throws IOException {
+        var threads = ManagementFactory.newPlatformMXBeanProxy(
+                beans, ManagementFactory.THREAD_MXBEAN_NAME, com.sun.management.ThreadMXBean.class);
+        return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
+                .filter(thread -> thread != null && thread.getThreadName().startsWith(beginning))
+                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getThreadId()))
+                .sum();
+    }
+
     /** Bytes of the heap that are in use after a collection. */
     public long heapAfterCollection() throws IOException {
         MemoryMXBean memory = ManagementFactory.newPlatformMXBeanProxy(

@@ -49,6 +49,11 @@ public final class RoleAuthorization implements Authorization {
     }
 
     @Override
+    public boolean decidesInMemory() {
+        return authorizers.get().decidesInMemory();
+    }
+
+    @Override
     public Optional<Authorizer> authorizer() {
         return Optional.ofNullable(authorizers.get().authorizer());
     }

@@ -15,22 +15,25 @@ import org.apache.kafka.server.config.ServerConfigs;
 
 /**
  * Immutable. Applies the dynamic settings of one role's dispatch: the number of handler threads, the capacity of the
- * request channel, and how long parked requests wait for a handler.
+ * request channel, how long parked requests wait for a handler, and which requests are served inline.
  */
 public final class DispatchSettings implements NodeReconfigurable {
     private static final String THREADS = ServerConfigs.NUM_IO_THREADS_CONFIG;
     private static final String CAPACITY = SocketServerConfigs.QUEUED_MAX_REQUESTS_CONFIG;
     private static final String HANDLER_WAIT = GregorConfigs.HANDLER_SWAP_TIMEOUT_MS_CONFIG;
-    private static final Set<String> KEYS = Set.of(THREADS, CAPACITY, HANDLER_WAIT);
+    private static final String INLINE = GregorConfigs.INLINE_REQUEST_MAX_US_CONFIG;
+    private static final Set<String> KEYS = Set.of(THREADS, CAPACITY, HANDLER_WAIT, INLINE);
 
     private final HandlerPool pool;
     private final RequestChannel channel;
     private final HandlerRegistry registry;
+    private final RequestIntake intake;
 
-    DispatchSettings(HandlerPool pool, RequestChannel channel, HandlerRegistry registry) {
+    DispatchSettings(HandlerPool pool, RequestChannel channel, HandlerRegistry registry, RequestIntake intake) {
         this.pool = pool;
         this.channel = channel;
         this.registry = registry;
+        this.intake = intake;
     }
 
     @Override
@@ -54,6 +57,9 @@ public final class DispatchSettings implements NodeReconfigurable {
             }
             if (changed.contains(HANDLER_WAIT)) {
                 registry.waitTimeoutMs(after.getLong(HANDLER_WAIT));
+            }
+            if (changed.contains(INLINE)) {
+                intake.inlineMaxUs(after.getInt(INLINE));
             }
         });
     }

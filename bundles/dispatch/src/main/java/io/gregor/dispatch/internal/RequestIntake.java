@@ -1,5 +1,8 @@
 package io.gregor.dispatch.internal;
 
+import org.jspecify.annotations.Nullable;
+import io.gregor.internal.dispatch.InlineHandler;
+import io.gregor.dispatch.internal.handler.ApiTable;
 import io.gregor.dispatch.internal.handler.HandlerRegistry;
 import io.gregor.dispatch.internal.handler.ServedApi;
 import io.gregor.dispatch.internal.request.ConnectionSource;
@@ -25,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shared: processor threads; no mutable state. Parses each frame and queues it as a request. Closes the connection if
- * the frame is malformed or its API is not served. Bad input is logged only at DEBUG.
+ * Shared: processor threads. Parses each frame, and queues it as a request or serves it inline. Closes the connection
+ * if the frame is malformed or its API is not served. Bad input is logged only at DEBUG.
  */
 public final class RequestIntake implements FrameIntake {
     private static final Logger LOGGER = LoggerFactory.getLogger(RequestIntake.class);
@@ -36,14 +39,25 @@ public final class RequestIntake implements FrameIntake {
 
     private static final short NEW_API_HEADER_VERSION = 2;
 
+    private static final int MAX_INLINE_BYTES = 2 << 20;
+
+    /** A request that its handler declines is parsed twice. Counting it as this slow spares the next ones that cost. */
+    private static final long DECLINED_NS = 32_000_000;
+
     private final HandlerRegistry registry;
     private final RequestChannel channel;
     private final RoleDispatcher dispatcher;
+    private volatile int inlineMaxUs;
 
     public RequestIntake(HandlerRegistry registry, RequestChannel channel, RoleDispatcher dispatcher) {
         this.registry = registry;
         this.channel = channel;
         this.dispatcher = dispatcher;
+    }
+
+    /** Sets {@code gregor.inline.request.max.us}. Any thread. */
+    void inlineMaxUs(int next) {
+        inlineMaxUs = next;
     }
 
     @Override
@@ -61,17 +75,42 @@ public final class RequestIntake implements FrameIntake {
         channel.endTurn();
     }
 
+    @Override
+    public boolean serveInline(Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease) {
+        int size = frame.remaining();
+        if (connection.usualWorkUs() >= inlineMaxUs || size < HEADER_START_BYTES || size > MAX_INLINE_BYTES) {
+            return false;
+        }
+        ApiTable table = registry.table();
+        ServedApi api = api(table, frame);
+        InlineHandler handler = api == null ? null : api.inline();
+        if (api == null || handler == null || connection.isSessionExpired(nowNs)) {
+            return false;
+        }
+        ConnectionSource source = new ConnectionSource(connection, frame, onRelease);
+        DispatchedRequest request;
+        try {
+            request = parse(source, api, header(api, frame), nowNs);
+            if (!handler.runsInline(request)) {
+                connection.worked(DECLINED_NS);
+                return false;
+            }
+        } catch (RuntimeException refusedByTake) {
+            return false;
+        }
+        admit(source, api, request);
+        return dispatcher.serveInline(request, table, api);
+    }
+
     private FrameResult take(ConnectionSource source, long nowNs, boolean inTurn) {
         ByteBuffer frame = source.frame();
         int start = frame.position();
         if (frame.remaining() < HEADER_START_BYTES) {
             return refuse(source, "frame too short for a header: sizeBytes=" + frame.remaining());
         }
-        short key = frame.getShort(start);
-        short version = frame.getShort(start + Short.BYTES);
-        ServedApi api = registry.table().find(key);
-        if (api == null || !api.takes(version)) {
-            return refuse(source, "not served: apiKey=" + key + " apiVersion=" + version);
+        ServedApi api = api(registry.table(), frame);
+        if (api == null) {
+            return refuse(source, "not served: apiKey=" + key(frame) + " apiVersion=" + version(frame));
         }
         RequestHeader header;
         try {
@@ -87,43 +126,57 @@ public final class RequestIntake implements FrameIntake {
         if (connection.isSessionExpired(nowNs)) {
             return refuse(source, "session expired without re-authentication");
         }
-        return parse(source, api, header, nowNs, inTurn);
-    }
-
-    private FrameResult parse(
-            ConnectionSource source, ServedApi api, RequestHeader header, long nowNs, boolean inTurn) {
-        ByteBuffer frame = source.frame();
-        int bodyStart = frame.position();
-        int bodySize = frame.remaining();
-        RequestContext context = context(source.connection(), header);
-        AbstractRequest body;
+        DispatchedRequest request;
         try {
-            body = api.kafkaApi() == null ? null : context.parseRequest(frame).request;
+            request = parse(source, api, header, nowNs);
         } catch (RuntimeException unreadable) {
             return refuse(source, "bad request body: " + unreadable);
         }
-        if (body instanceof ApiVersionsRequest versions && versions.isValid()) {
-            ApiVersionsRequestData reported = versions.data();
-            source.connection()
-                    .clientInformation(
-                            new ClientInformation(reported.clientSoftwareName(), reported.clientSoftwareVersion()));
-        }
-        source.connection().lastApi(api.key());
-        ParsedFrame parsed = new ParsedFrame(context, body, bodyStart, bodySize);
-        return queue(source, api, source.newRequest(dispatcher, parsed, nowNs, api.isBrief()), inTurn);
-    }
-
-    private FrameResult queue(ConnectionSource source, ServedApi api, DispatchedRequest request, boolean inTurn) {
-        RequestTrace.received(request, null);
-        if (!api.keepsBuffer()) {
-            request.releaseBody();
-        }
-        source.connection().inFlight(source);
+        admit(source, api, request);
         if (inTurn ? channel.putInTurn(request) : channel.put(request)) {
             return FrameResult.QUEUED;
         }
         request.abandon();
         return FrameResult.CLOSE;
+    }
+
+    /** The API of a frame; null unless its version is served. */
+    private static @Nullable ServedApi api(ApiTable table, ByteBuffer frame) {
+        ServedApi api = table.find(key(frame));
+        return api != null && api.takes(version(frame)) ? api : null;
+    }
+
+    private static short key(ByteBuffer frame) {
+        return frame.getShort(frame.position());
+    }
+
+    private static short version(ByteBuffer frame) {
+        return frame.getShort(frame.position() + Short.BYTES);
+    }
+
+    private DispatchedRequest parse(ConnectionSource source, ServedApi api, RequestHeader header, long nowNs) {
+        ByteBuffer frame = source.frame();
+        int bodyStart = frame.position();
+        int bodySize = frame.remaining();
+        RequestContext context = context(source.connection(), header);
+        AbstractRequest body = api.kafkaApi() == null ? null : context.parseRequest(frame).request;
+        return source.newRequest(dispatcher, new ParsedFrame(context, body, bodyStart, bodySize), nowNs, api.isBrief());
+    }
+
+    /** Makes a request the one that its connection has in flight. */
+    private static void admit(ConnectionSource source, ServedApi api, DispatchedRequest request) {
+        Connection connection = source.connection();
+        if (request.parsedBody() instanceof ApiVersionsRequest versions && versions.isValid()) {
+            ApiVersionsRequestData reported = versions.data();
+            connection.clientInformation(
+                    new ClientInformation(reported.clientSoftwareName(), reported.clientSoftwareVersion()));
+        }
+        connection.lastApi(api.key());
+        RequestTrace.received(request, null);
+        if (!api.keepsBuffer()) {
+            request.releaseBody();
+        }
+        connection.inFlight(source);
     }
 
     private static RequestHeader header(ServedApi api, ByteBuffer frame) {

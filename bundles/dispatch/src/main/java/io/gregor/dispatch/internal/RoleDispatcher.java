@@ -1,5 +1,7 @@
 package io.gregor.dispatch.internal;
 
+import org.apache.kafka.server.common.RequestLocal;
+import java.util.Objects;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.dispatch.internal.filter.FilterChain;
@@ -65,6 +67,20 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
             handle(request, request.isEmbedded() ? nowNs() : request.response().handlerStartNs());
             leaveFilters(request);
         }
+    }
+
+    /**
+     * Calls the handler of this table on the calling processor. Returns false, without having touched the request, if
+     * the table has been replaced.
+     */
+    boolean serveInline(DispatchedRequest request, ApiTable table, ServedApi api) {
+        BoundHandler bound = Objects.requireNonNull(api.handler());
+        request.begin(RequestLocal.noCaching());
+        boolean isServed = bound.gate().enter() && serveIn(bound, request, table, 0);
+        if (isServed) {
+            request.end();
+        }
+        return isServed;
     }
 
     private static void leaveFilters(DispatchedRequest request) {

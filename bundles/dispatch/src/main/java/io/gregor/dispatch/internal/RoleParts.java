@@ -84,6 +84,8 @@ public record RoleParts(
         BundleBeans beans = new BundleBeans(
                 role.role(), metrics.beans(), bundles, work -> channel.putCallback(new BackgroundWork(work)));
         registry.onChange(beans::refresh);
+        RequestIntake intake = new RequestIntake(registry, channel, dispatcher);
+        intake.inlineMaxUs(config.getInt(GregorConfigs.INLINE_REQUEST_MAX_US_CONFIG));
         pool.resize(config.getInt(ServerConfigs.NUM_IO_THREADS_CONFIG));
         return new RoleParts(
                 registry,
@@ -92,8 +94,8 @@ public record RoleParts(
                 channel,
                 pool,
                 dispatcher,
-                new RequestIntake(registry, channel, dispatcher),
-                new DispatchSettings(pool, channel, registry),
+                intake,
+                new DispatchSettings(pool, channel, registry, intake),
                 metrics,
                 waitTimer);
     }

@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal;
 
+import io.gregor.dispatch.internal.request.QuotaMeter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,7 +27,10 @@ class DispatchSettingsTest {
     private final HandlerPool pool =
             new HandlerPool(channel, (message, fault) -> new RuntimeException(message, fault), new IdleTime());
     private final HandlerServices services = new HandlerServices();
-    private final DispatchSettings settings = new DispatchSettings(pool, channel, services.registry);
+    private final RoleDispatcher dispatcher =
+            new RoleDispatcher(services.registry, channel, System::nanoTime, request -> {}, new QuotaMeter(false));
+    private final DispatchSettings settings = new DispatchSettings(
+            pool, channel, services.registry, new RequestIntake(services.registry, channel, dispatcher));
 
     @AfterEach
     void close() {

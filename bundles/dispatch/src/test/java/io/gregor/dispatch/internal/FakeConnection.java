@@ -23,6 +23,7 @@ public final class FakeConnection implements Connection {
     short lastApi = -1;
     boolean takesReauthentication;
     boolean isExpired;
+    int usualWorkUs;
     public volatile @Nullable ForceCompletable inFlight;
 
     /** The bytes of a response as they would go to the socket. */
@@ -106,6 +107,16 @@ public final class FakeConnection implements Connection {
         if (request != null) {
             request.forceComplete();
         }
+    }
+
+    @Override
+    public void worked(long ns) {
+        usualWorkUs = (int) (ns / 1_000);
+    }
+
+    @Override
+    public int usualWorkUs() {
+        return usualWorkUs;
     }
 
     @Override

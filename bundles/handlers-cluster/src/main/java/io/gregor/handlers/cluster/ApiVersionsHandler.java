@@ -1,5 +1,6 @@
 package io.gregor.handlers.cluster;
 
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -33,7 +34,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Shared: handler threads. Returns the APIs and features of the role. The serialized response is cached until its
+ * Shared: handler threads and processors. Returns the APIs and features of the role. The serialized response is cached until its
  * content changes.
  */
 @Component(
@@ -41,7 +42,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
         configurationPid = Configurations.ROLE,
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @ServesApi(api_key = 18, api_brief = true)
-public final class ApiVersionsHandler implements RequestHandler, ApiVersionsResponses {
+public final class ApiVersionsHandler implements InlineHandler, ApiVersionsResponses {
     private static final short CLUSTER_CHECK_VERSION = 5;
 
     private final ServedApis served;
@@ -107,6 +108,11 @@ public final class ApiVersionsHandler implements RequestHandler, ApiVersionsResp
         if (telemetry == left) {
             telemetry = null;
         }
+    }
+
+    @Override
+    public boolean runsInline(Request request) {
+        return true;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gregor.handlers.cluster;
 
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -28,12 +29,15 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Shared: handler threads. Returns the brokers and the partition leaders of the requested topics. Equal requests get
+ * Shared: handler threads and processors. Returns the brokers and the partition leaders of the requested topics. Equal requests get
  * equal responses while the metadata image is unchanged, so serialized responses are cached.
  */
-@Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(
+        service = RequestHandler.class,
+        configurationPid = Configurations.BROKER,
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
 @ServesApi(api_key = 3, api_brief = true)
-public final class MetadataHandler implements RequestHandler {
+public final class MetadataHandler implements InlineHandler {
     private final ServedMetadata metadata;
     private final Authorization authorization;
     private final NodeIdentity identity;
@@ -67,6 +71,12 @@ public final class MetadataHandler implements RequestHandler {
         if (autoTopics == left) {
             autoTopics = null;
         }
+    }
+
+    @Override
+    public boolean runsInline(Request request) {
+        MetadataRequest body = request.body(MetadataRequest.class);
+        return !body.isAllTopics() && body.data().topics().size() <= MAX_NAMED && authorization.decidesInMemory();
     }
 
     @Override

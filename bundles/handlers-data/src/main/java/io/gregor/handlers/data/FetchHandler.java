@@ -1,5 +1,7 @@
 package io.gregor.handlers.data;
 
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -47,12 +49,15 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Shared: handler threads. Reads records for consumers and followers. The replication bundle keeps the fetch sessions
+ * Shared: handler threads and processors. Reads records for consumers and followers. The replication bundle keeps the fetch sessions
  * (KIP-227).
  */
-@Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(
+        service = RequestHandler.class,
+        configurationPid = Configurations.BROKER,
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
 @ServesApi(api_key = 1)
-public final class FetchHandler implements RequestHandler {
+public final class FetchHandler implements InlineHandler {
     /** The first version that identifies topics by id. */
     private static final short TOPIC_IDS = 13;
 
@@ -78,6 +83,15 @@ public final class FetchHandler implements RequestHandler {
         this.metadata = metadata;
         this.authorization = authorization;
         this.maxBytes = config.values().getInt(ServerConfigs.FETCH_MAX_BYTES_CONFIG);
+    }
+
+    @Override
+    public boolean runsInline(Request request) {
+        int partitions = 0;
+        for (FetchTopic topic : request.body(FetchRequest.class).data().topics()) {
+            partitions += topic.partitions().size();
+        }
+        return partitions <= MAX_NAMED && authorization.decidesInMemory();
     }
 
     @Override

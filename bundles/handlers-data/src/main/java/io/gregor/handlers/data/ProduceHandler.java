@@ -1,5 +1,7 @@
 package io.gregor.handlers.data;
 
+import io.gregor.handlers.data.internal.PlainAppends;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -50,12 +52,15 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Shared: handler threads. Appends records to the partitions that this broker leads. Transactional records are appended
+ * Shared: handler threads and processors. Appends records to the partitions that this broker leads. Transactional records are appended
  * after the transaction coordinator has verified the transaction; no thread blocks meanwhile.
  */
-@Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(
+        service = RequestHandler.class,
+        configurationPid = Configurations.BROKER,
+        configurationPolicy = ConfigurationPolicy.REQUIRE)
 @ServesApi(api_key = 0)
-public final class ProduceHandler implements RequestHandler {
+public final class ProduceHandler implements InlineHandler {
     /** The first version that identifies topics by id. */
     private static final short TOPIC_IDS = 13;
 
@@ -81,6 +86,12 @@ public final class ProduceHandler implements RequestHandler {
         this.verification = verification;
         this.metadata = metadata;
         this.authorization = authorization;
+    }
+
+    @Override
+    public boolean runsInline(Request request) {
+        return authorization.decidesInMemory()
+                && PlainAppends.areAll(request.body(ProduceRequest.class), metadata.cache(), replicas);
     }
 
     @Override

@@ -19,6 +19,11 @@ public interface Authorization {
         return false;
     }
 
+    /** Whether decisions never wait, because there is no authorizer or it is Kafka's {@code StandardAuthorizer}. */
+    default boolean decidesInMemory() {
+        return isOpen();
+    }
+
     /** The active authorizer, for listing or changing ACLs; empty if everything is allowed. */
     default Optional<Authorizer> authorizer() {
         return Optional.empty();

@@ -19,6 +19,12 @@ public final class GregorConfigs {
     /** Default of {@link #HANDLER_SWAP_TIMEOUT_MS_CONFIG}. */
     public static final long HANDLER_SWAP_TIMEOUT_MS_DEFAULT = 10_000;
 
+    /** The average handler time of a connection's requests below which its processor serves them; 0 for never. */
+    public static final String INLINE_REQUEST_MAX_US_CONFIG = "gregor.inline.request.max.us";
+
+    /** Default of {@link #INLINE_REQUEST_MAX_US_CONFIG}. */
+    public static final int INLINE_REQUEST_MAX_US_DEFAULT = 500;
+
     /** How long a removed listener may take to finish its requests, before its remaining connections are closed. */
     public static final String LISTENER_DRAIN_TIMEOUT_MS_CONFIG = "gregor.listener.drain.timeout.ms";
 
@@ -127,6 +133,14 @@ public final class GregorConfigs {
                     ConfigDef.Range.atLeast(0),
                     ConfigDef.Importance.LOW,
                     "How long requests wait while their API has no handler, before their connections are" + " closed.")
+            .define(
+                    INLINE_REQUEST_MAX_US_CONFIG,
+                    ConfigDef.Type.INT,
+                    INLINE_REQUEST_MAX_US_DEFAULT,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "The average handler time of a connection's requests, in microseconds, below which its network"
+                            + " thread serves them itself. With 0, handler threads serve all requests.")
             .define(
                     PLUGIN_TRUSTSTORE_LOCATION_CONFIG,
                     ConfigDef.Type.STRING,

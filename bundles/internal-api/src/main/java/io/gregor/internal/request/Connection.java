@@ -53,6 +53,14 @@ public interface Connection {
      */
     default void inFlight(@Nullable ForceCompletable request) {}
 
+    /** Records how long a handler worked on one of the connection's requests, in nanoseconds. Any thread. */
+    default void worked(long ns) {}
+
+    /** The moving average of {@link #worked}, in microseconds. It starts high. Any thread. */
+    default int usualWorkUs() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Whether the authenticator takes a new handshake now (KIP-368). Processor thread. */
     boolean takesReauthentication(long nowNs);
 

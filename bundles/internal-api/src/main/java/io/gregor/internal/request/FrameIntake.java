@@ -25,6 +25,16 @@ public interface FrameIntake {
         return take(connection, frame, nowNs, onRelease);
     }
 
+    /**
+     * Like {@link #take}, but calls the request's handler on this thread. The frame is only lent: the caller may reuse
+     * its bytes afterwards.
+     *
+     * @return true with the meaning of {@link FrameResult#QUEUED}; otherwise the caller must {@link #take} the frame
+     */
+    default boolean serveInline(Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease) {
+        return false;
+    }
+
     /** Wakes handler threads for the frames of {@link #takeInTurn}. Processor thread; never blocks. */
     default void endTurn() {}
 }

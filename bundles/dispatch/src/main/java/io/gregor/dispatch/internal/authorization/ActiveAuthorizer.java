@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.authorization;
 
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Plugin;
 import org.apache.kafka.common.metrics.Metrics;
@@ -28,5 +29,12 @@ public record ActiveAuthorizer(@Nullable Authorizer authorizer, AuthHelper helpe
     /** Whether everything is allowed to everyone. */
     public boolean isOpen() {
         return authorizer == null;
+    }
+
+    /** Whether no plugin's code decides. */
+    public boolean decidesInMemory() {
+        return isOpen()
+                || (authorizer instanceof StartedAuthorizer started
+                        && started.authorizer().getClass() == StandardAuthorizer.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.handler;
 
+import io.gregor.internal.dispatch.InlineHandler;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.api.RequestHandler;
 import java.time.Duration;
@@ -90,6 +91,12 @@ public final class BoundHandler {
     public @Nullable RequestHandler handler() {
         RequestHandler found = handler;
         return found != null ? found : open();
+    }
+
+    /** The service object, if it has been created and a processor may call it. */
+    @Nullable
+    InlineHandler inline() {
+        return handler instanceof InlineHandler inline ? inline : null;
     }
 
     private synchronized @Nullable RequestHandler open() {

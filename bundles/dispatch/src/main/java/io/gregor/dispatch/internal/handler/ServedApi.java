@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.handler;
 
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.dispatch.internal.filter.FilterChain;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -66,6 +67,11 @@ public record ServedApi(
         return filters == null
                 && (handler == null || handler.isBrief())
                 && (trial == null || trial.handler().isBrief());
+    }
+
+    /** The handler, if a processor may call it. Filters and trials need the handler threads. */
+    public @Nullable InlineHandler inline() {
+        return handler == null || filters != null || trial != null ? null : handler.inline();
     }
 
     /** Whether the parsed body, or forwarding, needs the receive buffer. */

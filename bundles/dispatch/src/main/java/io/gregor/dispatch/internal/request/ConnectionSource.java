@@ -114,6 +114,11 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     }
 
     @Override
+    public void worked(long ns) {
+        connection.worked(ns);
+    }
+
+    @Override
     public void respond(AbstractResponse response) {
         int throttleTimeMs = RequestThrottle.applyTo(response, request.recordAndGetThrottleTimeMs());
         Send bytes = request.context().buildResponseSend(response);

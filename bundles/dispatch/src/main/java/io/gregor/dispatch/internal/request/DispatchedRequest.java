@@ -119,12 +119,20 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
 
     @Override
     public void run(RequestLocal threadLocal) {
+        begin(threadLocal);
+        dispatcher.serve(this);
+        end();
+    }
+
+    /** Called by the thread that serves the request, before the filters and the handler. */
+    public void begin(RequestLocal threadLocal) {
         times.markDequeued(dispatcher.nowNs());
         local = threadLocal;
-        dispatcher.serve(this);
-        if (!times.isLocalDone()) {
-            times.markLocalDone(dispatcher.nowNs());
-        }
+    }
+
+    /** Called by that thread when they have returned. */
+    public void end() {
+        source.worked(times.markReturned(dispatcher.nowNs()));
     }
 
     @Override

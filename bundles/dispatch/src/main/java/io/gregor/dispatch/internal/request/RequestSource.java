@@ -27,6 +27,9 @@ sealed interface RequestSource permits ConnectionSource, EnvelopeSource {
 
     void releaseBody();
 
+    /** Records how long the handler kept its thread. */
+    default void worked(long ns) {}
+
     void respond(AbstractResponse response);
 
     void respond(ApiMessage message);

@@ -23,12 +23,16 @@ public final class RequestTimes {
         dequeuedNs = nowNs;
     }
 
-    boolean isLocalDone() {
+    private boolean isLocalDone() {
         return localDoneNs != 0;
     }
 
-    void markLocalDone(long nowNs) {
-        localDoneNs = nowNs;
+    /** Returns how long the handler kept its thread, including its work after the response. */
+    long markReturned(long nowNs) {
+        if (!isLocalDone()) {
+            localDoneNs = nowNs;
+        }
+        return nowNs - dequeuedNs;
     }
 
     void startCallback(long nowNs) {

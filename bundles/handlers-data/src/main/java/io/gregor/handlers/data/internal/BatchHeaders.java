@@ -41,6 +41,15 @@ public final class BatchHeaders {
         }
     }
 
+    /** Whether the first batch has no codec. Validation refuses a second batch. */
+    static boolean isUncompressed(BaseRecords records) {
+        if (!(records instanceof MemoryRecords batches) || batches.sizeInBytes() < ATTRIBUTES_END) {
+            return false;
+        }
+        ByteBuffer bytes = batches.buffer();
+        return (bytes.getShort(bytes.position() + ATTRIBUTES_OFFSET) & CODEC_BITS) == CompressionType.NONE.id;
+    }
+
     /** Whether any batch is transactional. The search stops at malformed bytes; validation refuses them later. */
     public static boolean anyTransactional(BaseRecords records) {
         if (!(records instanceof MemoryRecords batches)) {

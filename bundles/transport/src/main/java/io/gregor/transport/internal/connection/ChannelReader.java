@@ -100,15 +100,15 @@ final class ChannelReader {
         }
         TransportLayer layer = connection.channel().layer();
         for (int reads = 0; reads < FAIR_READS; reads++) {
-            int wanted = frames.wantedBytes(READ_BUFFER_BYTES);
-            readBuffer.clear().limit(wanted);
-            int count = layer.read(readBuffer);
+            ByteBuffer target = frames.readTarget(readBuffer.clear());
+            int wanted = target.remaining();
+            int count = layer.read(target);
             if (count < 0) {
                 LOGGER.debug("closed by the client: connection={}", connection);
                 connections.close(connection);
                 return;
             }
-            if (count > 0 && !wantsMoreAfter(connection, readBuffer.flip(), time.nanoseconds())) {
+            if (count > 0 && !wantsMoreAfter(connection, count, time.nanoseconds())) {
                 return;
             }
             if (count < wanted && !layer.hasBytesBuffered()) {
@@ -169,9 +169,9 @@ final class ChannelReader {
         }
     }
 
-    private boolean wantsMoreAfter(ClientConnection connection, ByteBuffer arrived, long nowNs) throws IOException {
+    private boolean wantsMoreAfter(ClientConnection connection, int bytes, long nowNs) throws IOException {
         FrameReader frames = connection.frames();
-        int bytes = arrived.remaining();
+        ByteBuffer arrived = readBuffer.flip(); // empty if the bytes went straight into the frame
         connection.traffic().read(bytes, nowNs);
         connections.counters().read(bytes, nowNs);
         FrameReader.Progress progress = frames.advance(arrived);
@@ -208,14 +208,14 @@ final class ChannelReader {
         }
         FrameReader frames = connection.frames();
         Runnable releaser = frames.releaser();
+        if (delivery.serveInline(intake, connection, nowNs, releaser)) {
+            frames.next();
+            awaitResponse(connection);
+            return;
+        }
         ByteBuffer frame = frames.take();
         switch (delivery.deliver(intake, connection, frame, nowNs, releaser)) {
-            case QUEUED -> {
-                connection.muteEvent(MuteState.Event.REQUEST_RECEIVED);
-                if (drainState.isDraining()) {
-                    connection.forceComplete();
-                }
-            }
+            case QUEUED -> awaitResponse(connection);
             case CLOSE -> {
                 if (connection.isSessionExpired(nowNs)) {
                     connections.noteExpiredSession(nowNs);
@@ -223,6 +223,13 @@ final class ChannelReader {
                 connections.close(connection);
             }
             case REAUTHENTICATE -> reauthenticate(connection, frame, nowNs);
+        }
+    }
+
+    private void awaitResponse(ClientConnection connection) {
+        connection.muteEvent(MuteState.Event.REQUEST_RECEIVED);
+        if (drainState.isDraining()) {
+            connection.forceComplete();
         }
     }
 

@@ -74,7 +74,8 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         this.parts = parts;
         this.clientPort = parts.accepted().socket().socket().getPort();
         this.acceptedNs = nowNs;
-        this.frames = new FrameReader(transport.maxRequestBytes(), transport.memory(), this::memoryGranted);
+        this.frames = new FrameReader(
+                transport.maxRequestBytes(), transport.memory(), transport.frameBuffers(), this::memoryGranted);
         this.traffic = new ConnectionTraffic(nowNs);
         this.owner = owner;
     }
@@ -332,6 +333,16 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         if (request != null) {
             request.forceComplete();
         }
+    }
+
+    @Override
+    public void worked(long ns) {
+        traffic.worked(ns);
+    }
+
+    @Override
+    public int usualWorkUs() {
+        return traffic.usualWorkUs();
     }
 
     @Override

@@ -12,6 +12,15 @@ final class ConnectionTraffic {
     private static final VarHandle BYTES_OUT = handle("bytesOut");
     private static final VarHandle LAST_ACTIVE_NS = handle("lastActiveNs");
 
+    /** Each request has this inverse weight in the average. */
+    private static final int SMOOTHING = 8;
+
+    /** A new connection has to show with about ten requests that they are quick. */
+    private static final int FIRST_WORK_US = 2_000;
+
+    /** Written by whichever thread has served a request. A lost update only makes the average less exact. */
+    private int usualWorkUs = FIRST_WORK_US;
+
     private long bytesIn;
     private long bytesOut;
 
@@ -34,6 +43,14 @@ final class ConnectionTraffic {
 
     void active(long nowNs) {
         LAST_ACTIVE_NS.setOpaque(this, nowNs);
+    }
+
+    void worked(long ns) {
+        usualWorkUs += (int) (Math.min(ns / 1_000, Integer.MAX_VALUE) - usualWorkUs) / SMOOTHING;
+    }
+
+    int usualWorkUs() {
+        return usualWorkUs;
     }
 
     long bytesIn() {

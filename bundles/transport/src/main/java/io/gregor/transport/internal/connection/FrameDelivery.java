@@ -7,13 +7,14 @@ import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the frames of one processor to dispatch, so that all frames of a turn need only one wake-up of a handler
- * thread. Owned by the processor thread.
+ * Passes the frames of one processor to dispatch. They are served inline if possible. The others of a turn need only
+ * one wake-up of a handler thread. Owned by the processor thread.
  */
 final class FrameDelivery {
     private final DynamicServiceHolder<FrameIntake> slot;
     private final Time time;
     private final NetworkCounters counters;
+    private final SpareTime spareTime;
     private boolean moreFollow;
     private boolean unsettled;
     private boolean handedOver;
@@ -22,6 +23,11 @@ final class FrameDelivery {
         this.slot = slot;
         this.time = time;
         this.counters = counters;
+        this.spareTime = new SpareTime(time.nanoseconds());
+    }
+
+    SpareTime spareTime() {
+        return spareTime;
     }
 
     /** Sets whether the processor serves more connections before it calls {@link #settle}. */
@@ -33,6 +39,22 @@ final class FrameDelivery {
     @Nullable
     FrameIntake intake() {
         return slot.current();
+    }
+
+    /**
+     * Lends the complete frame to dispatch, to serve it on this thread. Returns false if it must be delivered instead.
+     * A handler thread that is about to be woken takes the rest of the turn's frames too.
+     */
+    boolean serveInline(FrameIntake intake, ClientConnection connection, long nowNs, Runnable releaser) {
+        if (unsettled
+                || !spareTime.isAvailable(nowNs)
+                || !intake.serveInline(connection, connection.frames().lend(), nowNs, releaser)) {
+            return false;
+        }
+        long endNs = time.nanoseconds();
+        spareTime.spent(connection.id(), nowNs, endNs);
+        count(nowNs, endNs);
+        return true;
     }
 
     /** Hands a frame over; blocks while the request channel is full. Only a queued request keeps its memory. */
@@ -52,9 +74,13 @@ final class FrameDelivery {
             unsettled = moreFollow;
             handedOver = true;
         }
-        counters.framesReceived.add(1, nowNs);
-        counters.excludeFromIoTime(time.nanoseconds() - nowNs);
+        count(nowNs, time.nanoseconds());
         return result;
+    }
+
+    private void count(long receivedNs, long deliveredNs) {
+        counters.framesReceived.add(1, receivedNs);
+        counters.excludeFromIoTime(deliveredNs - receivedNs);
     }
 
     /** Wakes a handler thread for the delivered frames, unless that has been done. */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Splits the bytes of one connection into frames: a four-byte length, then the body. Owned by the processor thread.
  *
  * <p>The buffer grows with the bytes that have arrived, not with the announced length. If one read brings several
- * frames, the reader keeps the later ones and returns them without another copy.
+ * frames, the reader keeps the later ones and returns them without another copy. A large frame is read straight
+ * into one of the {@link FrameBuffers} instead, if one is free and memory is not bounded.
  */
 final class FrameReader {
     /** The state of the current frame. */
@@ -30,8 +31,10 @@ final class FrameReader {
 
     private final IntSupplier maxBytes;
     private final RequestMemoryPool memory;
+    private final FrameBuffers buffers;
     private final Runnable onGranted;
     private boolean isFirst = true;
+    private boolean wasLarge;
     private int lengthBytesRead;
     private int length;
     private @Nullable ByteBuffer body;
@@ -39,9 +42,10 @@ final class FrameReader {
     private @Nullable Reservation reservation;
 
     /** Reads {@code maxBytes} for each frame. Any thread calls {@code onGranted} when awaited memory is reserved. */
-    FrameReader(IntSupplier maxBytes, RequestMemoryPool memory, Runnable onGranted) {
+    FrameReader(IntSupplier maxBytes, RequestMemoryPool memory, FrameBuffers buffers, Runnable onGranted) {
         this.maxBytes = maxBytes;
         this.memory = memory;
+        this.buffers = buffers;
         this.onGranted = onGranted;
     }
 
@@ -55,13 +59,22 @@ final class FrameReader {
         return isFirst;
     }
 
-    /** How many bytes may be read now. With bounded memory this excludes the next frame, which has no reservation. */
+    /** Where the next read goes: into the frame's borrowed buffer, or into the empty shared one. */
+    ByteBuffer readTarget(ByteBuffer shared) {
+        ByteBuffer soFar = body;
+        return soFar != null && soFar.isDirect() ? soFar : shared.limit(wantedBytes(shared.capacity()));
+    }
+
+    /**
+     * How many bytes may be read now. With bounded memory this excludes the next frame, which has no reservation. After
+     * a large frame the length is read alone, so that the body can go straight into a borrowed buffer.
+     */
     int wantedBytes(int mostBytes) {
+        if (lengthBytesRead < LENGTH_BYTES && (wasLarge || memory.isBounded())) {
+            return Math.min(mostBytes, LENGTH_BYTES - lengthBytesRead);
+        }
         if (!memory.isBounded()) {
             return mostBytes;
-        }
-        if (lengthBytesRead < LENGTH_BYTES) {
-            return Math.min(mostBytes, LENGTH_BYTES - lengthBytesRead);
         }
         Reservation held = reservation;
         int allowed = held == null ? length : held.heldBytes();
@@ -122,7 +135,7 @@ final class FrameReader {
     /** Throws the complete frame away. */
     void discard() {
         Runnable releaser = releaser();
-        take();
+        next();
         releaser.run();
     }
 
@@ -142,6 +155,7 @@ final class FrameReader {
             if (isRefused()) {
                 return Progress.REFUSED;
             }
+            body = memory.isBounded() || source.remaining() >= length ? null : buffers.borrow(length);
         }
         if (!reserved(source.remaining())) {
             return Progress.NO_MEMORY;
@@ -150,18 +164,41 @@ final class FrameReader {
         return isComplete() ? Progress.COMPLETE : Progress.MORE;
     }
 
-    /** Returns the complete frame. Call {@link #releaser} first. */
+    /** Returns the complete frame for good, on the heap, and begins the next. Call {@link #releaser} first. */
     ByteBuffer take() {
+        ByteBuffer frame = lend();
+        if (frame.isDirect()) {
+            frame = ByteBuffer.allocate(length).put(frame).flip();
+        }
+        next();
+        return frame;
+    }
+
+    /** Returns a view of the complete frame, which is valid until {@link #next}. */
+    ByteBuffer lend() {
         ByteBuffer frame = body;
         if (frame == null || !isComplete()) {
             throw new IllegalStateException("no frame is complete: lengthBytes=" + length);
         }
-        body = null;
+        return frame.duplicate().flip();
+    }
+
+    /** Forgets the complete frame. Call {@link #releaser} first. */
+    void next() {
+        dropBody();
+        wasLarge = FrameBuffers.suits(length);
         reservation = null;
         lengthBytesRead = 0;
         length = 0;
         isFirst = false;
-        return frame.flip();
+    }
+
+    private void dropBody() {
+        ByteBuffer dropped = body;
+        body = null;
+        if (dropped != null && dropped.isDirect()) {
+            buffers.giveBack(dropped);
+        }
     }
 
     /** Returns the action that releases the memory of the complete frame. The action is idempotent. */
@@ -175,7 +212,7 @@ final class FrameReader {
         if (reservation != null) {
             memory.release(reservation);
         }
-        body = null;
+        dropBody();
         kept = null;
     }
 

@@ -39,7 +39,9 @@ final class GuardedDriver {
 
     /** Processes one turn's share of responses and throttle events. Redirects those of migrated connections. */
     void takeResponses(ResponseQueue responses) {
-        for (int taken = 0; taken < MAX_RESPONSES_PER_TURN; taken++) {
+        SpareTime spareTime = delivery.spareTime();
+        spareTime.beginRound();
+        for (int taken = 0; taken < MAX_RESPONSES_PER_TURN && !spareTime.isRoundSpent(); taken++) {
             ClientConnection connection = responses.poll();
             if (connection == null) {
                 break;
@@ -59,6 +61,7 @@ final class GuardedDriver {
 
     /** Serves the connections that the selector found ready. */
     void serve(List<ClientConnection> selected) {
+        delivery.spareTime().beginRound();
         int last = selected.size() - 1;
         for (int index = 0; index <= last; index++) {
             delivery.moreFollow(index < last);

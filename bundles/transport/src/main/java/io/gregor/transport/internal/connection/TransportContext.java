@@ -35,6 +35,7 @@ public final class TransportContext {
     private final RoleProcessors processors = new RoleProcessors();
     private final DisconnectListeners disconnectListeners = new DisconnectListeners();
     private final SecurityBundles securityBundles = new SecurityBundles();
+    private final FrameBuffers frameBuffers = new FrameBuffers();
     private final RateLimitedLog foreignProtocolLog;
     private final RateLimitedLog failures;
     private final ExcessConnections excess;
@@ -104,6 +105,10 @@ public final class TransportContext {
 
     public RequestMemoryPool memory() {
         return protection.memory();
+    }
+
+    FrameBuffers frameBuffers() {
+        return frameBuffers;
     }
 
     public ConnectionRateQuotas rates() {

@@ -44,7 +44,7 @@ class FrameReaderFuzzTest {
     }
 
     private static Outcome read(byte[] input, RequestMemoryPool memory) {
-        FrameReader reader = new FrameReader(() -> MAX_BYTES, memory, () -> {});
+        FrameReader reader = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), () -> {});
         List<ByteBuffer> frames = new ArrayList<>();
         FrameReader.Progress progress = FrameReader.Progress.MORE;
         for (ByteBuffer piece : Fuzzer.pieces(input)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FrameReaderTest {
     private static final int MAX_BYTES = 1_000_000;
 
-    private final FrameReader reader = new FrameReader(() -> MAX_BYTES, memory(-1), () -> {});
+    private final FrameReader reader = new FrameReader(() -> MAX_BYTES, memory(-1), new FrameBuffers(0), () -> {});
 
     @Test
     void takesAFrameThatArrivesInOnePiece() {
@@ -72,7 +72,7 @@ class FrameReaderTest {
     @Test
     void countsCompleteFramesThatAreThrownAway() {
         RequestMemoryPool memory = memory(100);
-        FrameReader bounded = new FrameReader(() -> MAX_BYTES, memory, () -> {});
+        FrameReader bounded = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), () -> {});
         bounded.keep(join(frame("one"), frame("two"), frame("three").limit(6)));
 
         assertThat(bounded.discardKept()).isEqualTo(2);
@@ -102,7 +102,7 @@ class FrameReaderTest {
     @Test
     void refusesLengthsThatNoRequestHas() {
         for (int length : new int[] {0, -1, Integer.MIN_VALUE, MAX_BYTES + 1, Integer.MAX_VALUE}) {
-            FrameReader fresh = new FrameReader(() -> MAX_BYTES, memory(-1), () -> {});
+            FrameReader fresh = new FrameReader(() -> MAX_BYTES, memory(-1), new FrameBuffers(0), () -> {});
             assertThat(fresh.advance(length(length))).as("length %d", length).isEqualTo(REFUSED);
         }
         assertThat(reader.advance(length(MAX_BYTES))).isEqualTo(MORE);
@@ -110,7 +110,7 @@ class FrameReaderTest {
 
     @Test
     void refusesAForeignProtocolAsTheFirstFrameEvenIfItsLengthIsAllowed() {
-        FrameReader generous = new FrameReader(() -> Integer.MAX_VALUE, memory(-1), () -> {});
+        FrameReader generous = new FrameReader(() -> Integer.MAX_VALUE, memory(-1), new FrameBuffers(0), () -> {});
         assertThat(generous.advance(ByteBuffer.wrap("GET / HTTP/1.1\r\n".getBytes(US_ASCII))))
                 .isEqualTo(REFUSED);
     }
@@ -131,7 +131,7 @@ class FrameReaderTest {
         RequestMemoryPool memory = memory(100);
         AtomicInteger granted = new AtomicInteger();
         RequestMemoryPool.Reservation other = memory.reserve(60, () -> {});
-        FrameReader bounded = new FrameReader(() -> MAX_BYTES, memory, granted::incrementAndGet);
+        FrameReader bounded = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), granted::incrementAndGet);
 
         assertThat(bounded.wantedBytes(64_000)).isEqualTo(4);
         assertThat(bounded.advance(length(50))).isEqualTo(NO_MEMORY);
@@ -146,12 +146,12 @@ class FrameReaderTest {
     @Test
     void givesItsMemoryBackWhenTheFrameIsDoneWithOrTheConnectionIsGone() {
         RequestMemoryPool memory = memory(100);
-        FrameReader first = new FrameReader(() -> MAX_BYTES, memory, () -> {});
+        FrameReader first = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), () -> {});
         first.advance(frame("x".repeat(90)));
         Runnable releaser = first.releaser();
         first.take();
         first.close();
-        FrameReader second = new FrameReader(() -> MAX_BYTES, memory, () -> {});
+        FrameReader second = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), () -> {});
         assertThat(second.advance(length(90))).isEqualTo(NO_MEMORY);
 
         releaser.run();
@@ -165,7 +165,7 @@ class FrameReaderTest {
     void reservesTheRestOfALargeFrameAfterItsInitialBytes() {
         int begin = RequestMemoryPool.INITIAL_BYTES;
         RequestMemoryPool memory = memory(4 * begin);
-        FrameReader bounded = new FrameReader(() -> MAX_BYTES, memory, () -> {});
+        FrameReader bounded = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), () -> {});
         bounded.advance(length(3 * begin));
         assertThat(bounded.wantedBytes(64_000)).isEqualTo(begin);
         bounded.advance(ByteBuffer.allocate(begin - 1));
@@ -184,7 +184,7 @@ class FrameReaderTest {
     @Test
     void takesUpAFrameThatBeganBeforeMemoryWasBounded() {
         RequestMemoryPool memory = memory(-1);
-        FrameReader first = new FrameReader(() -> MAX_BYTES, memory, () -> {});
+        FrameReader first = new FrameReader(() -> MAX_BYTES, memory, new FrameBuffers(0), () -> {});
         ByteBuffer two = join(frame("x".repeat(50)), frame("y".repeat(60)));
         assertThat(first.advance(two)).isEqualTo(COMPLETE);
         first.keep(two);

@@ -1,0 +1,52 @@
+package io.gregor.handlers.data.internal;
+
+import io.gregor.internal.dispatch.InlineHandler;
+import io.gregor.internal.replication.Replicas;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.metadata.MetadataCache;
+import org.apache.kafka.server.record.BrokerCompressionType;
+import org.apache.kafka.storage.internals.log.LogConfig;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+
+/**
+ * Recognizes a Produce request that only copies its batches into the page cache. It needs no codec, no sync and no
+ * transaction coordinator. Immutable.
+ */
+public final class PlainAppends {
+    private PlainAppends() {}
+
+    /** Whether all appends of the request are plain, and few. */
+    public static boolean areAll(ProduceRequest produce, MetadataCache cache, Replicas replicas) {
+        if (produce.transactionalId() != null) {
+            return false;
+        }
+        int partitions = 0;
+        for (TopicProduceData topic : produce.data().topicData()) {
+            partitions += topic.partitionData().size();
+            String name = topic.name().isEmpty() ? cache.getTopicName(topic.topicId()).orElse("") : topic.name();
+            if (partitions > InlineHandler.MAX_NAMED || !isPlain(name, topic, replicas)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isPlain(String name, TopicProduceData topic, Replicas replicas) {
+        for (PartitionProduceData partition : topic.partitionData()) {
+            UnifiedLog log = replicas.log(new TopicPartition(name, partition.index())).orElse(null);
+            if (log == null || !isPlain(log.config()) || !BatchHeaders.isUncompressed(partition.records())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isPlain(LogConfig config) {
+        return config.flushInterval == Long.MAX_VALUE
+                && (config.compressionType == BrokerCompressionType.PRODUCER
+                        || config.compressionType == BrokerCompressionType.UNCOMPRESSED);
+    }
+}
