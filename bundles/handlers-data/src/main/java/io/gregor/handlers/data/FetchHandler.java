@@ -91,7 +91,7 @@ public final class FetchHandler implements InlineHandler {
         for (FetchTopic topic : request.body(FetchRequest.class).data().topics()) {
             partitions += topic.partitions().size();
         }
-        return partitions <= MAX_NAMED && authorization.decidesInMemory();
+        return partitions <= MAX_NAMED && authorization.decidesInMemory() && !replicas.hasPluginSelector();
     }
 
     @Override

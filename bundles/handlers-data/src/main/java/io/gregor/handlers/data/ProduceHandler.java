@@ -91,6 +91,7 @@ public final class ProduceHandler implements InlineHandler {
     @Override
     public boolean runsInline(Request request) {
         return authorization.decidesInMemory()
+                && !replicas.hasPluginSelector()
                 && PlainAppends.areAll(request.body(ProduceRequest.class), metadata.cache(), replicas);
     }
 

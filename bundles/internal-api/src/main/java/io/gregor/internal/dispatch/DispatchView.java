@@ -69,7 +69,7 @@ public interface DispatchView {
      * Where all completed requests have spent their time since the node started. Immutable.
      *
      * @param queueNs their wait for a handler thread
-     * @param localNs their time on handler threads
+     * @param localNs their time in handlers
      * @param remoteNs their wait for records, followers, group members or the controller
      * @param responseNs the time from the response to its last byte on the socket
      * @param handlerIdleNs the mean idle time of a handler thread

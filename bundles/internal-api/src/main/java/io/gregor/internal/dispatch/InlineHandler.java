@@ -12,7 +12,7 @@ public interface InlineHandler extends RequestHandler {
     int MAX_NAMED = 64;
 
     /**
-     * Whether {@link #handle} needs little time for this request, waits for no sync and calls no plugin's authorizer.
+     * Whether {@link #handle} needs little time for this request, starts no sync and calls no plugin that may block.
      * The request's bytes are only lent then: they may be in a direct buffer, which is reused when {@code handle}
      * returns. Processor thread; has no effect on the request.
      */

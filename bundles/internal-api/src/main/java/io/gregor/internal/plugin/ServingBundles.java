@@ -41,7 +41,7 @@ public interface ServingBundles {
      * @param failures requests for which the handler threw an exception that is not a Kafka error, closed the
      *     connection, or responded with UNKNOWN_SERVER_ERROR
      * @param errors requests whose response had any error
-     * @param busyNs nanoseconds that handler threads spent in its handlers
+     * @param busyNs nanoseconds spent in its handlers
      * @param responseNs total nanoseconds from the first call of the handler to the response
      * @param filterCalls calls of its filters
      * @param filterFaults filter calls that threw, were too slow, allocated too much or were abandoned

@@ -242,6 +242,9 @@ public interface Replicas {
      */
     Runnable whenVisible(Consumer<TopicPartitionOperationKey> listener);
 
+    /** Whether a fetch, or an append that completes one, may call a replica selector that is not Kafka's. */
+    boolean hasPluginSelector();
+
     /** The log of an online partition of this broker. */
     Optional<UnifiedLog> log(TopicPartition partition);
 

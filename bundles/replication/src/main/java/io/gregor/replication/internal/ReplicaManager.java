@@ -131,7 +131,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
                 partitions,
                 assignments,
                 new ServiceQuota(quotas, ReplicationQuotas::alterLogDirs),
-                moveThreads(node),
+                DirectoryMoves.threads(node),
                 values.getInt(ReplicationConfigs.REPLICA_FETCH_MAX_BYTES_CONFIG));
         fetchers = new ReplicaFetcherManager(
                 new FetcherContext(
@@ -170,11 +170,6 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         if (!node.roles().contains(Role.CONTROLLER)) {
             purgatories.registerUnused("AlterAcls", node.nodeId());
         }
-    }
-
-    private static int moveThreads(NodeConfig node) {
-        Integer configured = node.values().getInt(ServerConfigs.NUM_REPLICA_ALTER_LOG_DIRS_THREADS_CONFIG);
-        return configured == null ? node.logDirs().size() : configured;
     }
 
     public Partitions partitions() {
@@ -295,6 +290,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     public @Nullable Runnable fetchInSession(
             FetchParams params, SessionFetch fetch, BiConsumer<List<PartitionFetch>, List<FetchPartitionData>> done) {
         return followerFetches.fetch(params, fetch, done);
+    }
+
+    @Override
+    public boolean hasPluginSelector() {
+        return reader.hasPluginSelector();
     }
 
     @Override

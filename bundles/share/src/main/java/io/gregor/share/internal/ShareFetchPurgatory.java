@@ -1,5 +1,6 @@
 package io.gregor.share.internal;
 
+import java.util.concurrent.RejectedExecutionException;
 import com.yammer.metrics.core.Meter;
 import io.gregor.internal.replication.TicklessTimer;
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;
@@ -42,8 +43,22 @@ final class ShareFetchPurgatory implements AutoCloseable {
      */
     ShareFetchPurgatory(int brokerId, int purgeInterval, Predicate<ShareSessionKey> hasSession) {
         this.purgatory = new DelayedOperationPurgatory<>("ShareFetch", deadlines, brokerId, purgeInterval, true, true);
-        this.wakeups = new WakeupQueue(purgatory::checkAndComplete);
+        this.wakeups = new WakeupQueue(purgatory::checkAndComplete, this::runInBackground);
         this.hasSession = hasSession;
+    }
+
+    /** The timer passes a task that is due at once to its executor. */
+    private void runInBackground(Runnable work) {
+        try {
+            deadlines.add(new TimerTask(0) {
+                @Override
+                public void run() {
+                    work.run();
+                }
+            });
+        } catch (RejectedExecutionException closed) {
+            work.run();
+        }
     }
 
     WakeupQueue wakeups() {

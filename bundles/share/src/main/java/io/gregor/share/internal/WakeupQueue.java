@@ -1,5 +1,6 @@
 package io.gregor.share.internal;
 
+import java.util.concurrent.Executor;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,18 +12,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Defers wake-ups of delayed fetches until no lock is held. A completing fetch may unblock another one, which must not
  * run under the first one's lock. The first thread that calls {@link #run} drains the queue; other threads return
- * without waiting. The number of delayed fetches and their keys bounds the size. Shared: any thread.
+ * without waiting. That thread may be a processor, so it passes a long drain on. The number of delayed fetches and their keys bounds the size. Shared: any thread.
  */
 final class WakeupQueue {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.share.internal.Wakes");
 
+    private static final int MAX_WAKEUPS_PER_CALL = 64;
+
     private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger drainRequests = new AtomicInteger();
     private final Consumer<DelayedOperationKey> wake;
+    private final Executor background;
 
-    /** @param wake tries to complete all operations that wait for a key */
-    WakeupQueue(Consumer<DelayedOperationKey> wake) {
+    /**
+     * @param wake tries to complete all operations that wait for a key
+     * @param background continues a long drain
+     */
+    WakeupQueue(Consumer<DelayedOperationKey> wake, Executor background) {
         this.wake = wake;
+        this.background = background;
     }
 
     /** Queues a wake-up of a key for the next {@link #run}. The caller may hold any lock. */
@@ -37,13 +45,21 @@ final class WakeupQueue {
 
     /** Runs all queued work. The caller holds no lock. */
     void run() {
-        if (queue.isEmpty() || drainRequests.getAndIncrement() > 0) {
-            return;
+        if (!queue.isEmpty() && drainRequests.getAndIncrement() == 0) {
+            drain();
         }
+    }
+
+    private void drain() {
+        int woken = 0;
         int seen = 1;
         do {
             for (Runnable work = queue.poll(); work != null; work = queue.poll()) {
                 wake(work);
+                if (++woken == MAX_WAKEUPS_PER_CALL) {
+                    background.execute(this::drain);
+                    return;
+                }
             }
             seen = drainRequests.addAndGet(-seen);
         } while (seen > 0);

@@ -55,7 +55,7 @@ class SharePartitionTest {
     private final List<String> sent = new ArrayList<>();
     private final List<SharePartition> closed = new ArrayList<>();
     private final List<ShareGroupDLQRecordParameter> enqueued = new ArrayList<>();
-    private final WakeupQueue wakeups = new WakeupQueue(key -> {});
+    private final WakeupQueue wakeups = new WakeupQueue(key -> {}, Runnable::run);
     private final ShareGroupMetrics metrics = new ShareGroupMetrics(Time.SYSTEM);
     private Errors readError = Errors.NONE;
     private long startOffset;

@@ -15,7 +15,8 @@ class WakeupQueueTest {
             new DelayedShareFetchGroupKey("g", new TopicIdPartition(Uuid.randomUuid(), 0, "t"));
 
     private final List<DelayedOperationKey> woken = new ArrayList<>();
-    private final WakeupQueue wakeups = new WakeupQueue(woken::add);
+    private final List<Runnable> background = new ArrayList<>();
+    private final WakeupQueue wakeups = new WakeupQueue(woken::add, background::add);
 
     @Test
     void defersWakeupsUntilItIsRun() {
@@ -40,6 +41,23 @@ class WakeupQueueTest {
         wakeups.run();
 
         assertThat(order).containsExactly("begin", "end", "added");
+    }
+
+    @Test
+    void passesALongDrainOn() {
+        for (int count = 0; count < 100; count++) {
+            wakeups.add(KEY);
+        }
+
+        wakeups.run();
+        wakeups.run();
+        assertThat(woken).hasSize(64);
+        assertThat(background).hasSize(1);
+
+        background.get(0).run();
+        wakeups.add(KEY);
+        wakeups.run();
+        assertThat(woken).hasSize(101);
     }
 
     @Test

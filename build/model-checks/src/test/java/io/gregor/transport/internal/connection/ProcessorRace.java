@@ -70,7 +70,7 @@ public abstract class ProcessorRace {
                         "ConnectionSet|KeySetView|NewConnections|CloseQueue|ChannelReader|FrameDelivery|DrainState|OwnerThread",
                         ".*")
                 .ignore("NetworkCounters|ProcessorMetrics|FailedAuthentications|RoleProcessors|CompletableFuture", ".*")
-                .ignore("SecureChannel|MuteState|ResponseWriter|FrameReader|ProcessorRoundRobin", ".*")
+                .ignore("SecureChannel|MuteState|ResponseWriter|FrameReader|ProcessorRoundRobin|SpareTime", ".*")
                 .ignore("ProcessorShutdown", "checkDeadlines|takeNewConnections|nextNs|include")
                 .ignore("MemorySelector", "removeCancelled|close");
     }

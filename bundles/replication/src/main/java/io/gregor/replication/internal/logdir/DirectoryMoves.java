@@ -1,5 +1,7 @@
 package io.gregor.replication.internal.logdir;
 
+import org.apache.kafka.server.config.ServerConfigs;
+import io.gregor.internal.node.NodeConfig;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.LogDirMoves.Move;
@@ -78,6 +80,12 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
                 this::failedCount,
                 this::slowestRequestRate,
                 () -> 0);
+    }
+
+    /** {@code num.replica.alter.log.dirs.threads}, which defaults to the number of log directories. */
+    public static int threads(NodeConfig node) {
+        Integer configured = node.values().getInt(ServerConfigs.NUM_REPLICA_ALTER_LOG_DIRS_THREADS_CONFIG);
+        return configured == null ? node.logDirs().size() : configured;
     }
 
     private long maxLag() {

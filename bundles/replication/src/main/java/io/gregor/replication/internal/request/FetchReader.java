@@ -115,6 +115,11 @@ public final class FetchReader {
         topicStats.allTopicsStats().totalFetchRequestRate().mark(count);
     }
 
+    /** Whether a plugin chooses the replicas that consumers read from. */
+    public boolean hasPluginSelector() {
+        return preferred.isPlugin();
+    }
+
     /** Called after this broker has begun a leader epoch of a partition with followers. */
     public void elected() {
         followerWaits.elected();

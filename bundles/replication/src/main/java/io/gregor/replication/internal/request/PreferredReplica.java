@@ -1,5 +1,6 @@
 package io.gregor.replication.internal.request;
 
+import org.apache.kafka.common.replica.RackAwareReplicaSelector;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
 import java.util.HashSet;
@@ -45,6 +46,11 @@ final class PreferredReplica {
     PreferredReplica(BrokerContext broker, Supplier<@Nullable ReplicaSelector> selectors) {
         this.broker = broker;
         this.selectors = selectors;
+    }
+
+    boolean isPlugin() {
+        ReplicaSelector selector = selectors.get();
+        return selector != null && selector.getClass() != RackAwareReplicaSelector.class;
     }
 
     /** A result without records that names a follower; null if this broker serves the fetch. */

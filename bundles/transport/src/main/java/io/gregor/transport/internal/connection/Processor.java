@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One network thread: it selects, reads and writes its connections. Owned by the processor thread; other threads reach
- * it through queues. Apart from select, it blocks only on a full request channel. {@link ProcessorShutdown} describes
+ * it through queues. Apart from select, it blocks only on a full request channel and on the logs. {@link ProcessorShutdown} describes
  * its lifecycle.
  */
 public final class Processor implements Runnable {
