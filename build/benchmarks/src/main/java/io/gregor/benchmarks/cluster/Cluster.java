@@ -20,24 +20,38 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Utils;
 
-/** The three nodes of a target. It keeps no connection between calls. Immutable. */
-record Cluster(Target target, Options options) {
+/** The nodes of a target. It keeps no connection between calls. Immutable. */
+record Cluster(Target target, Shape shape, Options options) {
     private static final int WRITES_AT_ONCE = 50;
     private static final long POLL_MS = 200;
 
     /** A partition and the node that its requests go to. */
     record Partition(Uuid topicId, int index, Node leader) {}
 
+    /** A cluster for each of the chosen targets. */
+    static List<Cluster> of(Shape shape, Options options) {
+        return options.targets().stream()
+                .map(target -> new Cluster(target, shape, options))
+                .toList();
+    }
+
     Node node(int id) {
-        return new Node(target, id, options);
+        return new Node(target, shape, id, options);
     }
 
     List<Node> nodes() {
-        return Node.IDS.stream().map(this::node).toList();
+        return shape.ids.stream().map(this::node).toList();
     }
 
     List<Long> pids() {
         return nodes().stream().map(Node::pid).toList();
+    }
+
+    List<Long> runningPids() {
+        return nodes().stream()
+                .flatMap(node -> node.process().stream())
+                .map(ProcessHandle::pid)
+                .toList();
     }
 
     void checkBeforeStart() throws IOException {
@@ -51,7 +65,7 @@ record Cluster(Target target, Options options) {
         if (nodes().stream().allMatch(node -> node.process().isPresent())) {
             Steps.progress(target + ": attaching to the running nodes");
         } else {
-            Steps.progress(target + ": starting three nodes in " + options.path("--dir"));
+            Steps.progress(target + ": starting nodes=" + shape.ids.size() + " in " + options.path("--dir"));
             stop();
             Steps.atOnce(nodes(), Node::format);
             Steps.atOnce(nodes(), Node::start);
@@ -75,8 +89,8 @@ record Cluster(Target target, Options options) {
     void awaitBrokers() {
         try (Admin admin = admin(Duration.ofSeconds(5))) {
             await(
-                    "three unfenced brokers",
-                    () -> admin.describeCluster().nodes().get().size() == Node.IDS.size());
+                    "unfenced brokers",
+                    () -> admin.describeCluster().nodes().get().size() == shape.ids.size());
         }
     }
 
@@ -90,7 +104,7 @@ record Cluster(Target target, Options options) {
     static List<List<Integer>> evenly(int partitions) {
         return IntStream.range(0, partitions)
                 .mapToObj(index -> {
-                    List<Integer> replicas = new ArrayList<>(Node.IDS);
+                    List<Integer> replicas = new ArrayList<>(Shape.THREE_NODES.ids);
                     Collections.rotate(replicas, -index);
                     return replicas;
                 })
@@ -101,8 +115,20 @@ record Cluster(Target target, Options options) {
     List<Partition> onlyTopic(String name, List<List<Integer>> assignment) throws Exception {
         try (Admin admin = admin()) {
             Set<String> others = new HashSet<>(admin.listTopics().names().get());
-            boolean exists = others.remove(name);
+            others.remove(name);
             admin.deleteTopics(others).all().get();
+        }
+        return topic(name, assignment);
+    }
+
+    /** Creates the topic if it is missing, and waits until each of its partitions has taken a record. */
+    List<Partition> topic(String name, int partitions) throws Exception {
+        return topic(name, shape.ids.size() == 1 ? Collections.nCopies(partitions, shape.ids) : evenly(partitions));
+    }
+
+    private List<Partition> topic(String name, List<List<Integer>> assignment) throws Exception {
+        try (Admin admin = admin()) {
+            boolean exists = admin.listTopics().names().get().contains(name);
             Map<Integer, List<Integer>> replicas = IntStream.range(0, assignment.size())
                     .boxed()
                     .collect(Collectors.toMap(index -> index, assignment::get));
@@ -117,8 +143,8 @@ record Cluster(Target target, Options options) {
                     .toList();
             for (int from = 0; from < partitions.size(); from += WRITES_AT_ONCE) {
                 List<Partition> some = partitions.subList(from, Math.min(partitions.size(), from + WRITES_AT_ONCE));
-                try (Producers producers = new Producers(some, some.size(), Producers.SMALL_BATCH)) {
-                    await("the first writes to topic=" + name, producers::tryWrite);
+                try (Connections producers = Connections.producing(some, some.size(), Request.SMALL_BATCH)) {
+                    await("the first writes to topic=" + name, producers::tryOnce);
                 }
             }
             await("full ISRs of topic=" + name, () -> isInSync(admin, name));
@@ -135,9 +161,9 @@ record Cluster(Target target, Options options) {
         }
     }
 
-    private static boolean isInSync(Admin admin, String topic) throws Exception {
+    private boolean isInSync(Admin admin, String topic) throws Exception {
         return describe(admin, topic).partitions().stream()
-                .allMatch(partition -> partition.isr().size() == Node.IDS.size());
+                .allMatch(partition -> partition.isr().size() == shape.ids.size());
     }
 
     private static TopicDescription describe(Admin admin, String topic) throws Exception {
@@ -172,6 +198,6 @@ record Cluster(Target target, Options options) {
                 nodes().stream().map(node -> Node.HOST + ":" + node.port()).toList();
         int timeoutMs = (int) timeout.toMillis();
         return Admin.create(Map.of(
-                "bootstrap.servers", servers, "request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs));
+                "bootstrap.servers", servers, "reconnect.backoff.max.ms", POLL_MS, "request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs));
     }
 }

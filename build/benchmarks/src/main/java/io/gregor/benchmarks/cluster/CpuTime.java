@@ -18,6 +18,9 @@ record CpuTime(Map<Task, Long> threadsNs, long processesNs) {
     /** User and system time of three processes are each rounded down to a tick of 10 ms. */
     private static final long ROUNDING_NS = 60_000_000;
 
+    /** The reading of a process before its start. */
+    static final CpuTime NONE = new CpuTime(Map.of(), 0);
+
     private static final Task ENDED = new Task(0, "(ended threads)");
 
     /** A thread, with the 15 characters of its name that Linux keeps. */
@@ -68,6 +71,10 @@ record CpuTime(Map<Task, Long> threadsNs, long processesNs) {
 
     double micros() {
         return sum(threadsNs) / 1e3;
+    }
+
+    double microsWithoutCompilers() {
+        return micros() * (1 - compilerPercent() / 100);
     }
 
     double compilerPercent() {

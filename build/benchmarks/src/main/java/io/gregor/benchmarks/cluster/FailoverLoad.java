@@ -48,13 +48,13 @@ record FailoverLoad(Options options, Report report) {
                 .get(0)
                 .topicId();
         awaitBulkDeletion(leader);
-        try (Producers producer =
-                new Producers(List.of(new Cluster.Partition(topicId, 0, successor)), 1, Producers.SMALL_BATCH)) {
+        try (Connections producer =
+                Connections.producing(List.of(new Cluster.Partition(topicId, 0, successor)), 1, Request.SMALL_BATCH)) {
             awaitHeartbeat(leader);
             Steps.letPass(HALF_HEARTBEAT_INTERVAL);
             Instant killed = Instant.now();
             leader.kill();
-            Steps.await("a write to the new leader: node=" + successor.home(), POLL_MS, producer::tryWrite);
+            Steps.await("a write to the new leader: node=" + successor.home(), POLL_MS, producer::tryOnce);
             Instant written = Instant.now();
             long totalMs = Duration.between(killed, written).toMillis();
             long fencedMs = Duration.between(fencing(controller, leader, killed), written)

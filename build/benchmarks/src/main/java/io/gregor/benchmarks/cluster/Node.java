@@ -13,12 +13,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /** A combined node. Its state is in its home directory, so a later run finds it again. Immutable. */
-record Node(Target target, int id, Options options) {
-    static final List<Integer> IDS = List.of(1, 2, 3);
+record Node(Target target, Shape shape, int id, Options options) {
     static final String HOST = "127.0.0.1";
 
+    private static final int PORTS_OF_A_KIND = 3;
+
     Path home() {
-        return options.path("--dir").resolve(target + "-node-" + id);
+        return options.path("--dir").resolve(target + "-" + shape.homeName + "-" + id);
     }
 
     Path logDirectory() {
@@ -30,27 +31,36 @@ record Node(Target target, int id, Options options) {
     }
 
     int port() {
-        return options.number("--port") + (target == Target.GREGOR ? 0 : 10) + id;
+        return options.number("--port") + shape.portOffset + target.portOffset() + id;
+    }
+
+    InetSocketAddress address() {
+        return new InetSocketAddress(HOST, port());
     }
 
     private int controllerPort() {
-        return port() + IDS.size();
+        return port() + PORTS_OF_A_KIND;
+    }
+
+    int tlsPort() {
+        return controllerPort() + PORTS_OF_A_KIND;
     }
 
     private String settings() {
-        String voters = IDS.stream()
-                .map(voter -> voter + "@" + HOST + ":" + new Node(target, voter, options).controllerPort())
+        String voters = shape.ids.stream()
+                .map(voter -> voter + "@" + HOST + ":" + new Node(target, shape, voter, options).controllerPort())
                 .collect(Collectors.joining(","));
+        String listeners = "PLAINTEXT://" + HOST + ":" + port() + ",CONTROLLER://" + HOST + ":" + controllerPort();
         return String.join(
                 "\n",
                 "process.roles=broker,controller",
                 "node.id=" + id,
-                "listeners=PLAINTEXT://" + HOST + ":" + port() + ",CONTROLLER://" + HOST + ":" + controllerPort(),
+                "listeners=" + listeners + (shape.hasTls() ? ",SSL://" + HOST + ":" + tlsPort() : ""),
                 "controller.listener.names=CONTROLLER",
                 "controller.quorum.voters=" + voters,
                 "log.dirs=" + logDirectory(),
-                "min.insync.replicas=2",
-                "");
+                shape.ids.size() == 1 ? "offsets.topic.replication.factor=1" : "min.insync.replicas=2",
+                shape.hasTls() ? new Certificate(options).nodeSettings() : "");
     }
 
     /** Makes sure that the ports are free or this node's, because the loads delete the topics that they find. */
@@ -62,7 +72,7 @@ record Node(Target target, int id, Options options) {
             }
             return;
         }
-        for (int port : List.of(port(), controllerPort())) {
+        for (int port : List.of(port(), controllerPort(), tlsPort())) {
             try (ServerSocket socket = new ServerSocket()) {
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             } catch (IOException e) {
@@ -75,6 +85,9 @@ record Node(Target target, int id, Options options) {
         Utils.delete(home().toFile());
         Files.createDirectories(home().resolve("logs"));
         Files.writeString(config(), settings());
+        if (shape.hasTls()) {
+            new Certificate(options).createIfMissing();
+        }
         target.format(options, home(), config());
     }
 
@@ -90,9 +103,7 @@ record Node(Target target, int id, Options options) {
 
     /** The start time tells a process from a later one with the same pid. */
     private static String identity(ProcessHandle process) throws IOException {
-        String stat = Files.readString(Path.of("/proc/" + process.pid(), "stat"));
-        String startTicks = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[19];
-        return process.pid() + " " + startTicks + "\n";
+        return process.pid() + " " + ProcessStat.of(process.pid()).startTicks() + "\n";
     }
 
     Optional<ProcessHandle> process() {
@@ -115,6 +126,16 @@ record Node(Target target, int id, Options options) {
     /** Sends SIGKILL and waits for the end of the process. */
     void kill() {
         process().ifPresent(ProcessHandle::destroyForcibly);
+        awaitEnd();
+    }
+
+    /** Sends SIGTERM and waits for the end of the controlled shutdown. */
+    void shutDown() {
+        process().ifPresent(ProcessHandle::destroy);
+        awaitEnd();
+    }
+
+    private void awaitEnd() {
         Steps.await("the end of node=" + home(), 20, () -> process().isEmpty());
     }
 

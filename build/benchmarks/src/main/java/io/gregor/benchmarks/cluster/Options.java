@@ -4,31 +4,25 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The command line; {@code build/benchmarks/cluster --help} explains it. Immutable. */
+/** A command line; the {@code --help} of its script explains it. Immutable. */
 final class Options {
     private static final Set<String> FLAGS = Set.of("--keep", "--stop", "--threads");
-    private static final Set<String> PATHS = Set.of("--dir", "--dist", "--kafka-libs");
-    private static final Map<String, List<String>> CHOICES =
-            Map.of("--loads", List.of("failover", "small", "bulk", "idle"), "--targets", List.of("gregor", "kafka"));
-    private static final Map<String, Range> NUMBERS = Map.of(
-            "--pairs", new Range(10, 1, 1_000),
-            "--window-ms", new Range(1_000, 10, 600_000),
-            "--warmup-seconds", new Range(60, 0, 3_600),
-            "--batch-kb", new Range(128, 1, 1_000),
-            "--kills", new Range(4, 1, 1_000),
-            "--partitions", new Range(1_000, 1, 10_000),
-            "--settle-seconds", new Range(40, 0, 3_600),
-            "--idle-seconds", new Range(60, 1, 3_600),
-            "--port", new Range(14_000, 1_024, 65_000));
+    private static final Set<String> TEXTS = Set.of("--dir", "--dist", "--kafka-libs", "--connections");
+    private static final List<String> TARGETS = List.of("gregor", "kafka");
     private static final Range CONNECTIONS = new Range(1, 1, 1_000);
 
+    private final Syntax syntax;
     private final Map<String, String> given = new HashMap<>();
 
-    private record Range(int standard, int min, int max) {
+    /** What a script takes besides the options that both have. */
+    record Syntax(List<String> loads, Set<String> texts, Map<String, Range> numbers) {}
+
+    record Range(int standard, int min, int max) {
         int parse(String option, String text) {
             int value = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
             if (value < min || value > max) {
@@ -40,7 +34,8 @@ final class Options {
     }
 
     /** Checks all arguments, so that a mistake shows before a node starts. Of a repeated option the last one counts. */
-    Options(String... arguments) {
+    Options(Syntax syntax, String... arguments) {
+        this.syntax = syntax;
         for (Iterator<String> rest = List.of(arguments).iterator(); rest.hasNext(); ) {
             String option = rest.next();
             if (FLAGS.contains(option)) {
@@ -53,16 +48,18 @@ final class Options {
                 throw new IllegalArgumentException("option=" + option + " needs a value");
             }
         }
-        NUMBERS.keySet().forEach(this::number);
-        CHOICES.keySet().forEach(this::chosen);
+        syntax.numbers().keySet().forEach(this::number);
+        loads();
+        targets();
         connections();
     }
 
-    private static boolean takesValue(String option) {
-        return PATHS.contains(option)
-                || CHOICES.containsKey(option)
-                || NUMBERS.containsKey(option)
-                || option.equals("--connections");
+    private boolean takesValue(String option) {
+        return TEXTS.contains(option)
+                || syntax.texts().contains(option)
+                || syntax.numbers().containsKey(option)
+                || option.equals("--loads")
+                || option.equals("--targets");
     }
 
     boolean has(String flag) {
@@ -70,7 +67,7 @@ final class Options {
     }
 
     int number(String option) {
-        Range range = required(NUMBERS, option);
+        Range range = required(syntax.numbers(), option);
         String text = given.get(option);
         return text == null ? range.standard() : range.parse(option, text);
     }
@@ -79,9 +76,26 @@ final class Options {
         return Path.of(required(given, option)).toAbsolutePath().normalize();
     }
 
+    List<String> loads() {
+        return chosen("--loads", syntax.loads());
+    }
+
+    /** Kafka comes last. */
+    List<Target> targets() {
+        List<String> names = chosen("--targets", TARGETS);
+        return Stream.of(Target.values())
+                .filter(target -> target == Target.BASELINE ? has("--baseline") : names.contains(target.toString()))
+                .toList();
+    }
+
+    /** Whether the name contains one of the texts of {@code --cases}, in any case of letters. */
+    boolean wantsCase(String name) {
+        return Stream.of(given.getOrDefault("--cases", "").split(",", -1))
+                .anyMatch(text -> name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
+    }
+
     /** The chosen names, in their fixed order. */
-    List<String> chosen(String option) {
-        List<String> known = required(CHOICES, option);
+    private List<String> chosen(String option, List<String> known) {
         String all = String.join(",", known);
         String text = given.getOrDefault(option, all);
         List<String> names = List.of(text.split(",", -1));

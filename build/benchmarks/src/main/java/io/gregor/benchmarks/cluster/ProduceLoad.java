@@ -43,7 +43,7 @@ final class ProduceLoad {
         this.size = size;
         this.options = options;
         this.report = report;
-        batch = size == Size.SMALL ? Producers.SMALL_BATCH : Producers.batch(options.number("--batch-kb"), 1_000);
+        batch = size == Size.SMALL ? Request.SMALL_BATCH : Request.batch(options.number("--batch-kb"), 1_000);
     }
 
     void run(List<Cluster> clusters) throws Exception {
@@ -98,7 +98,7 @@ final class ProduceLoad {
         long maxRequests = MAX_WINDOW_BYTES / batch.sizeInBytes();
         List<Long> pids = side.cluster().pids();
         Window window;
-        try (Producers producers = new Producers(side.partitions(), connections, batch)) {
+        try (Connections producers = Connections.producing(side.partitions(), connections, batch)) {
             producers.run(LEAD_IN, maxRequests / 10);
             CpuTime before = CpuTime.of(pids);
             long startNs = System.nanoTime();
@@ -140,6 +140,6 @@ final class ProduceLoad {
     }
 
     private String name(int connections) {
-        return size.topic + " Produce, " + connections + (connections == 1 ? " connection" : " connections");
+        return size.topic + " Produce, " + Report.count(connections, "connection");
     }
 }

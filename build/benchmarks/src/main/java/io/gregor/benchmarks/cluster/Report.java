@@ -69,7 +69,7 @@ final class Report {
         return String.format(Locale.ROOT, "%.2f", quantile(ratios, fraction));
     }
 
-    private static double quantile(double[] values, double fraction) {
+    static double quantile(double[] values, double fraction) {
         double[] sorted = Arrays.stream(values).sorted().toArray();
         double rank = fraction * (sorted.length - 1);
         double below = sorted[(int) rank];
@@ -78,6 +78,10 @@ final class Report {
 
     static String figure(double value) {
         return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f", value);
+    }
+
+    static String count(int count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
     static String line(String... cells) {

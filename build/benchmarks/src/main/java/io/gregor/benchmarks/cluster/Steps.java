@@ -77,6 +77,22 @@ final class Steps {
         }
     }
 
+    /** Waits for the end of a measured time. Asks less often as that time grows, which keeps it exact to 2 % or 10 ms. */
+    static void poll(String what, Callable<Boolean> condition) throws Exception {
+        long startNs = System.nanoTime();
+        while (!condition.call()) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
+            if (waited.compareTo(LIMIT) > 0) {
+                throw new IllegalStateException("gave up after seconds=" + LIMIT.toSeconds() + " waiting for " + what);
+            }
+            letPass(Duration.ofMillis(Math.max(10, waited.toMillis() / 50)));
+        }
+    }
+
+    static double secondsSince(long startNs) {
+        return (System.nanoTime() - startNs) / 1e9;
+    }
+
     /** Lets a time pass that is part of a measurement. */
     static void letPass(Duration time) {
         long endNs = System.nanoTime() + time.toNanos();

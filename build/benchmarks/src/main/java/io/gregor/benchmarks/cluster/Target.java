@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 /** A broker that is measured, and the commands that format and start one of its nodes. Immutable. */
 enum Target {
     GREGOR,
+    /** Another build of Gregor. */
+    BASELINE,
     KAFKA;
 
     private static final String CLUSTER_ID = "benchmark-cluster-AAAA";
@@ -44,9 +46,9 @@ enum Target {
             """;
 
     void checkInstalled(Options options) {
-        if (this == GREGOR && !Files.isExecutable(Path.of(gregor(options)))) {
+        if (this != KAFKA && !Files.isExecutable(Path.of(gregor(options)))) {
             throw new IllegalArgumentException(
-                    "--dist=" + options.path("--dist") + " has no bin/gregor; build it with mvn install");
+                    option() + "=" + installation(options) + " has no bin/gregor; build it with mvn install");
         }
         if (this == KAFKA && !Files.isDirectory(options.path("--kafka-libs"))) {
             throw new IllegalArgumentException(
@@ -56,7 +58,7 @@ enum Target {
 
     void format(Options options, Path home, Path config) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
-        if (this == GREGOR) {
+        if (this != KAFKA) {
             Collections.addAll(command, gregor(options), "format", "--home", home.toString());
         } else {
             Files.writeString(home.resolve("log4j2.properties"), KAFKA_LOGGING);
@@ -75,7 +77,7 @@ enum Target {
 
     /** The command that becomes the node. It must run in the node's home. */
     List<String> startCommand(Options options, Path home, Path config) {
-        if (this == GREGOR) {
+        if (this != KAFKA) {
             return List.of(gregor(options), "start", config.toString(), "--home", home.toString());
         }
         List<String> command = new ArrayList<>(List.of(jdkTool("java")));
@@ -92,8 +94,29 @@ enum Target {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    private static String gregor(Options options) {
-        return options.path("--dist").resolve("bin/gregor").toString();
+    /** The distribution, or the directory of Kafka's jars. */
+    Path installation(Options options) {
+        return options.path(option());
+    }
+
+    private String option() {
+        return switch (this) {
+            case GREGOR -> "--dist";
+            case BASELINE -> "--baseline";
+            case KAFKA -> "--kafka-libs";
+        };
+    }
+
+    int portOffset() {
+        return switch (this) {
+            case GREGOR -> 0;
+            case KAFKA -> 10;
+            case BASELINE -> 20;
+        };
+    }
+
+    private String gregor(Options options) {
+        return installation(options).resolve("bin/gregor").toString();
     }
 
     private static String kafkaJars(Options options) {

@@ -22,7 +22,7 @@ final class ThreadProfile {
         samples.add(new Sample(cluster, cpu, work));
     }
 
-    /** One table for each target. Takes a thread dump of each node for the full names. */
+    /** One table for each target. Takes a thread dump of each running node for the full names. */
     synchronized String markdown(String load, String unit) throws IOException, InterruptedException {
         StringBuilder text = new StringBuilder();
         for (Cluster cluster : samples.stream().map(Sample::cluster).distinct().toList()) {
@@ -45,7 +45,7 @@ final class ThreadProfile {
 
     private Map<String, Double> microsByKind(Cluster cluster) throws IOException, InterruptedException {
         Map<Long, String> kinds = new HashMap<>();
-        for (long pid : cluster.pids()) {
+        for (long pid : cluster.runningPids()) {
             kinds.putAll(kinds(Steps.execute(List.of(Target.jdkTool("jcmd"), Long.toString(pid), "Thread.print"))));
         }
         List<Sample> own = samples.stream()

@@ -4,40 +4,35 @@ import java.io.IOException;
 import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import org.HdrHistogram.Histogram;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/** Connections that have one Produce request outstanding each. Owned by the thread of its load. */
-final class Producers implements AutoCloseable {
-    static final MemoryRecords SMALL_BATCH = batch(1, 100);
-
-    private static final long SILENCE_LIMIT_MS = 60_000;
+/** Connections that have one request outstanding each: a closed loop. Owned by the thread of its load. */
+final class Connections implements AutoCloseable {
+    static final int SILENCE_LIMIT_MS = 60_000;
 
     private final Selector selector;
-    private final List<ProduceConnection> connections = new ArrayList<>();
-    private final List<ProduceConnection> ready = new ArrayList<>();
+    private final List<Connection> connections = new ArrayList<>();
+    private final List<Connection> ready = new ArrayList<>();
 
-    /** Opens the connections, which take the partitions in turn. */
-    Producers(List<Cluster.Partition> partitions, int count, MemoryRecords batch) throws IOException {
+    /** Opens the connections, which take the requests in turn. */
+    Connections(List<Request> requests, int count) throws IOException {
         selector = Selector.open();
         for (int i = 0; i < count; i++) {
-            connections.add(new ProduceConnection(partitions.get(i % partitions.size()), batch, selector));
+            connections.add(new Connection(requests.get(i % requests.size()), selector));
         }
     }
 
-    static MemoryRecords batch(int count, int valueBytes) {
-        byte[] value = new byte[valueBytes];
-        new Random(0).nextBytes(value);
-        SimpleRecord[] records = new SimpleRecord[count];
-        Arrays.fill(records, new SimpleRecord(System.currentTimeMillis(), value));
-        return MemoryRecords.withRecords(Compression.NONE, records);
+    /** Connections that take the partitions in turn and write with {@code acks=all}. */
+    static Connections producing(List<Cluster.Partition> partitions, int count, MemoryRecords batch) throws IOException {
+        return new Connections(Request.produce(partitions, Request.ACKS_ALL, batch), count);
+    }
+
+    long receivedBytes() {
+        return connections.stream().mapToLong(Connection::receivedBytes).sum();
     }
 
     /**
@@ -51,13 +46,13 @@ final class Producers implements AutoCloseable {
         sendAll();
         long sent = connections.size();
         while (latencies.getTotalCount() < sent) {
-            for (ProduceConnection connection : select()) {
+            for (Connection connection : select()) {
                 if (!connection.proceed()) {
                     continue;
                 }
                 long nowNs = System.nanoTime();
                 latencies.recordValue(nowNs - connection.sentNs());
-                checkAcknowledged(connection, connection.result());
+                checkSucceeded(connection, connection.result());
                 if (nowNs - endNs < 0 && sent < maxRequests) {
                     connection.send();
                     sent++;
@@ -67,40 +62,40 @@ final class Producers implements AutoCloseable {
         return latencies;
     }
 
-    /** Sends one request on each connection. Returns false after an error that a producer would retry. */
-    boolean tryWrite() throws IOException {
+    /** Sends one request on each connection. Returns false after an error that a client would retry. */
+    boolean tryOnce() throws IOException {
         sendAll();
         int responses = 0;
         while (responses < connections.size()) {
-            for (ProduceConnection connection : select()) {
+            for (Connection connection : select()) {
                 responses += connection.proceed() ? 1 : 0;
             }
         }
-        for (ProduceConnection connection : connections) {
+        for (Connection connection : connections) {
             Errors error = connection.result();
             if (error.exception() instanceof RetriableException) {
                 return false;
             }
-            checkAcknowledged(connection, error);
+            checkSucceeded(connection, error);
         }
         return true;
     }
 
     private void sendAll() throws IOException {
-        for (ProduceConnection connection : connections) {
+        for (Connection connection : connections) {
             connection.send();
         }
     }
 
-    private static void checkAcknowledged(ProduceConnection connection, Errors error) {
+    private static void checkSucceeded(Connection connection, Errors error) {
         if (error != Errors.NONE) {
-            throw new IllegalStateException("a write failed: error=" + error + " " + connection);
+            throw new IllegalStateException("a request failed: error=" + error + " " + connection);
         }
     }
 
-    private List<ProduceConnection> select() throws IOException {
+    private List<Connection> select() throws IOException {
         ready.clear();
-        if (selector.select(key -> ready.add((ProduceConnection) key.attachment()), SILENCE_LIMIT_MS) == 0) {
+        if (selector.select(key -> ready.add((Connection) key.attachment()), SILENCE_LIMIT_MS) == 0) {
             throw new IllegalStateException("no response: timeoutMs=" + SILENCE_LIMIT_MS + " " + connections.get(0));
         }
         return ready;
@@ -109,7 +104,7 @@ final class Producers implements AutoCloseable {
     @Override
     public void close() throws IOException {
         selector.close();
-        for (ProduceConnection connection : connections) {
+        for (Connection connection : connections) {
             connection.close();
         }
     }

@@ -1,0 +1,46 @@
+package io.gregor.benchmarks.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** The self-signed certificate of the TLS listeners, which the clients also trust. Immutable. */
+record Certificate(Options options) {
+    private static final String PASSWORD = "benchmark";
+
+    private Path file() {
+        return options.path("--dir").resolve("keystore.p12");
+    }
+
+    void createIfMissing() throws IOException, InterruptedException {
+        if (!Files.exists(file())) {
+            List<String> command = new ArrayList<>(List.of(Target.jdkTool("keytool"), "-genkeypair"));
+            Collections.addAll(command, "-keyalg", "RSA", "-keysize", "2048", "-validity", "3650");
+            Collections.addAll(command, "-dname", "CN=benchmark", "-ext", "san=ip:" + Node.HOST);
+            Collections.addAll(command, "-keystore", file().toString(), "-storepass", PASSWORD);
+            Steps.execute(command);
+        }
+    }
+
+    String nodeSettings() {
+        return String.join(
+                "\n",
+                "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL",
+                "ssl.keystore.type=PKCS12",
+                "ssl.keystore.location=" + file(),
+                "ssl.keystore.password=" + PASSWORD,
+                "");
+    }
+
+    Map<String, Object> clientSettings() {
+        return Map.of(
+                "security.protocol", "SSL",
+                "ssl.truststore.type", "PKCS12",
+                "ssl.truststore.location", file().toString(),
+                "ssl.truststore.password", PASSWORD);
+    }
+}
