@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The self-signed certificate of the TLS listeners, which the clients also trust. Immutable. */
-record Certificate(Options options) {
+public record Certificate(Options options) {
     private static final String PASSWORD = "benchmark";
 
     private Path file() {
@@ -36,7 +36,7 @@ record Certificate(Options options) {
                 "");
     }
 
-    Map<String, Object> clientSettings() {
+    public Map<String, Object> clientSettings() {
         return Map.of(
                 "security.protocol", "SSL",
                 "ssl.truststore.type", "PKCS12",

@@ -21,21 +21,21 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Utils;
 
 /** The nodes of a target. It keeps no connection between calls. Immutable. */
-record Cluster(Target target, Shape shape, Options options) {
+public record Cluster(Target target, Shape shape, Options options) {
     private static final int WRITES_AT_ONCE = 50;
     private static final long POLL_MS = 200;
 
     /** A partition and the node that its requests go to. */
-    record Partition(Uuid topicId, int index, Node leader) {}
+    public record Partition(Uuid topicId, int index, Node leader) {}
 
     /** A cluster for each of the chosen targets. */
-    static List<Cluster> of(Shape shape, Options options) {
+    public static List<Cluster> of(Shape shape, Options options) {
         return options.targets().stream()
                 .map(target -> new Cluster(target, shape, options))
                 .toList();
     }
 
-    Node node(int id) {
+    public Node node(int id) {
         return new Node(target, shape, id, options);
     }
 
@@ -43,25 +43,25 @@ record Cluster(Target target, Shape shape, Options options) {
         return shape.ids.stream().map(this::node).toList();
     }
 
-    List<Long> pids() {
+    public List<Long> pids() {
         return nodes().stream().map(Node::pid).toList();
     }
 
-    List<Long> runningPids() {
+    public List<Long> runningPids() {
         return nodes().stream()
                 .flatMap(node -> node.process().stream())
                 .map(ProcessHandle::pid)
                 .toList();
     }
 
-    void checkBeforeStart() throws IOException {
+    public void checkBeforeStart() throws IOException {
         target.checkInstalled(options);
         for (Node node : nodes()) {
             node.checkPorts();
         }
     }
 
-    void startOrAttach() throws Exception {
+    public void startOrAttach() throws Exception {
         if (nodes().stream().allMatch(node -> node.process().isPresent())) {
             Steps.progress(target + ": attaching to the running nodes");
         } else {
@@ -75,7 +75,7 @@ record Cluster(Target target, Shape shape, Options options) {
     }
 
     /** Kills the nodes and deletes their data. Their {@code logs} directories stay. */
-    void stop() {
+    public void stop() {
         nodes().forEach(Node::kill);
         try {
             for (Node node : nodes()) {
@@ -122,7 +122,7 @@ record Cluster(Target target, Shape shape, Options options) {
     }
 
     /** Creates the topic if it is missing, and waits until each of its partitions has taken a record. */
-    List<Partition> topic(String name, int partitions) throws Exception {
+    public List<Partition> topic(String name, int partitions) throws Exception {
         return topic(name, shape.ids.size() == 1 ? Collections.nCopies(partitions, shape.ids) : evenly(partitions));
     }
 
@@ -153,7 +153,7 @@ record Cluster(Target target, Shape shape, Options options) {
     }
 
     /** A cluster that has lost a follower does less work, and its figures mean nothing. */
-    void checkInSync(String topic) throws Exception {
+    public void checkInSync(String topic) throws Exception {
         try (Admin admin = admin()) {
             if (!isInSync(admin, topic)) {
                 throw new IllegalStateException("a replica has left the ISR: target=" + target + " topic=" + topic);

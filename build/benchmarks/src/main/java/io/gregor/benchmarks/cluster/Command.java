@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** What both programs do around their loads. Owned by the main thread. */
-final class Command {
+/** What both programs do around their loads. Shared: any thread. */
+public final class Command {
+    private static volatile boolean isExiting;
+
     private Command() {}
 
     /** Runs the program and returns its exit status: 2 for a mistake in the arguments, 1 for another failure. */
-    static int run(String script, Callable<Boolean> program) {
+    public static int run(String script, Callable<Boolean> program) {
         try {
             if (!Files.exists(Path.of("/proc/self/schedstat"))) {
                 throw new IllegalStateException("file=/proc/self/schedstat is missing; run the benchmark on Linux");
@@ -25,11 +27,22 @@ final class Command {
         }
     }
 
-    static String reason(Exception fault) {
+    public static String reason(Exception fault) {
         return fault instanceof IllegalStateException && fault.getMessage() != null ? fault.getMessage() : fault.toString();
     }
 
-    static void stopAtExit(List<Cluster> clusters) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> clusters.forEach(Cluster::stop), "stop-nodes"));
+    public static void stopAtExit(List<Cluster> clusters) {
+        Runnable stop = () -> {
+            isExiting = true;
+            clusters.forEach(Cluster::stop);
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop-nodes"));
+    }
+
+    /** After Ctrl-C the main thread goes on for a while, and a node that it started then would be left running. */
+    static void checkNotExiting() {
+        if (isExiting) {
+            throw new IllegalStateException("interrupted");
+        }
     }
 }

@@ -10,7 +10,7 @@ import java.nio.channels.SocketChannel;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A socket that sends one prebuilt request again and again. Owned by the thread of its load. */
-final class Connection {
+public final class Connection {
     private final Request request;
     private final ResponseCheck check;
     private final SocketChannel socket;
@@ -29,7 +29,7 @@ final class Connection {
         key = socket.register(selector, SelectionKey.OP_READ, this);
     }
 
-    static SocketChannel open(Node node) throws IOException {
+    public static SocketChannel open(Node node) throws IOException {
         SocketChannel socket = SocketChannel.open(node.address());
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
         return socket;

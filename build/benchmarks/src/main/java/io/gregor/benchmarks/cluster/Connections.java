@@ -11,15 +11,15 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Connections that have one request outstanding each: a closed loop. Owned by the thread of its load. */
-final class Connections implements AutoCloseable {
-    static final int SILENCE_LIMIT_MS = 60_000;
+public final class Connections implements AutoCloseable {
+    public static final int SILENCE_LIMIT_MS = 60_000;
 
     private final Selector selector;
     private final List<Connection> connections = new ArrayList<>();
     private final List<Connection> ready = new ArrayList<>();
 
     /** Opens the connections, which take the requests in turn. */
-    Connections(List<Request> requests, int count) throws IOException {
+    public Connections(List<Request> requests, int count) throws IOException {
         selector = Selector.open();
         for (int i = 0; i < count; i++) {
             connections.add(new Connection(requests.get(i % requests.size()), selector));
@@ -27,11 +27,11 @@ final class Connections implements AutoCloseable {
     }
 
     /** Connections that take the partitions in turn and write with {@code acks=all}. */
-    static Connections producing(List<Cluster.Partition> partitions, int count, MemoryRecords batch) throws IOException {
+    public static Connections producing(List<Cluster.Partition> partitions, int count, MemoryRecords batch) throws IOException {
         return new Connections(Request.produce(partitions, Request.ACKS_ALL, batch), count);
     }
 
-    long receivedBytes() {
+    public long receivedBytes() {
         return connections.stream().mapToLong(Connection::receivedBytes).sum();
     }
 
@@ -40,7 +40,7 @@ final class Connections implements AutoCloseable {
      *
      * @return the latencies in nanoseconds
      */
-    Histogram run(Duration maxTime, long maxRequests) throws IOException {
+    public Histogram run(Duration maxTime, long maxRequests) throws IOException {
         Histogram latencies = new Histogram(3);
         long endNs = System.nanoTime() + maxTime.toNanos();
         sendAll();

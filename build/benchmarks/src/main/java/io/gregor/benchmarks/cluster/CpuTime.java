@@ -14,19 +14,19 @@ import java.util.stream.Stream;
  * @param threadsNs the exact time of each live thread
  * @param processesNs the time of the processes, which includes ended threads but counts in ticks
  */
-record CpuTime(Map<Task, Long> threadsNs, long processesNs) {
+public record CpuTime(Map<Task, Long> threadsNs, long processesNs) {
     /** User and system time of three processes are each rounded down to a tick of 10 ms. */
     private static final long ROUNDING_NS = 60_000_000;
 
     /** The reading of a process before its start. */
-    static final CpuTime NONE = new CpuTime(Map.of(), 0);
+    public static final CpuTime NONE = new CpuTime(Map.of(), 0);
 
     private static final Task ENDED = new Task(0, "(ended threads)");
 
     /** A thread, with the 15 characters of its name that Linux keeps. */
     record Task(long id, String name) {}
 
-    static CpuTime of(List<Long> pids) throws IOException {
+    public static CpuTime of(List<Long> pids) throws IOException {
         Map<Task, Long> threadsNs = new HashMap<>();
         long processesNs = 0;
         for (long pid : pids) {
@@ -56,7 +56,7 @@ record CpuTime(Map<Task, Long> threadsNs, long processesNs) {
     }
 
     /** The time used since an earlier reading. Ended threads count if they used more than rounding can explain. */
-    CpuTime since(CpuTime earlier) {
+    public CpuTime since(CpuTime earlier) {
         Map<Long, Long> earlierNs = new HashMap<>();
         earlier.threadsNs.forEach((task, ns) -> earlierNs.put(task.id(), ns));
         Map<Task, Long> usedNs = new HashMap<>();
@@ -69,15 +69,15 @@ record CpuTime(Map<Task, Long> threadsNs, long processesNs) {
         return new CpuTime(usedNs, totalNs);
     }
 
-    double micros() {
+    public double micros() {
         return sum(threadsNs) / 1e3;
     }
 
-    double microsWithoutCompilers() {
+    public double microsWithoutCompilers() {
         return micros() * (1 - compilerPercent() / 100);
     }
 
-    double compilerPercent() {
+    public double compilerPercent() {
         Map<Task, Long> compilers = new HashMap<>(threadsNs);
         compilers.keySet().removeIf(task -> !task.name().contains(" CompilerThre"));
         return 100.0 * sum(compilers) / Math.max(1, sum(threadsNs));

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /** A combined node. Its state is in its home directory, so a later run finds it again. Immutable. */
-record Node(Target target, Shape shape, int id, Options options) {
-    static final String HOST = "127.0.0.1";
+public record Node(Target target, Shape shape, int id, Options options) {
+    public static final String HOST = "127.0.0.1";
 
     private static final int PORTS_OF_A_KIND = 3;
 
-    Path home() {
+    public Path home() {
         return options.path("--dir").resolve(target + "-" + shape.homeName + "-" + id);
     }
 
@@ -30,11 +30,11 @@ record Node(Target target, Shape shape, int id, Options options) {
         return home().resolve("server.properties");
     }
 
-    int port() {
+    public int port() {
         return options.number("--port") + shape.portOffset + target.portOffset() + id;
     }
 
-    InetSocketAddress address() {
+    public InetSocketAddress address() {
         return new InetSocketAddress(HOST, port());
     }
 
@@ -42,7 +42,7 @@ record Node(Target target, Shape shape, int id, Options options) {
         return port() + PORTS_OF_A_KIND;
     }
 
-    int tlsPort() {
+    public int tlsPort() {
         return controllerPort() + PORTS_OF_A_KIND;
     }
 
@@ -91,7 +91,8 @@ record Node(Target target, Shape shape, int id, Options options) {
         target.format(options, home(), config());
     }
 
-    void start() throws IOException {
+    public void start() throws IOException {
+        Command.checkNotExiting();
         ProcessBuilder builder = new ProcessBuilder(target.startCommand(options, home(), config()))
                 .directory(home().toFile())
                 .redirectErrorStream(true)
@@ -117,20 +118,20 @@ record Node(Target target, Shape shape, int id, Options options) {
     }
 
     /** The pid; throws if the node has ended. */
-    long pid() {
+    public long pid() {
         return process()
                 .orElseThrow(() -> new IllegalStateException("a node has ended; see logs=" + home().resolve("logs")))
                 .pid();
     }
 
     /** Sends SIGKILL and waits for the end of the process. */
-    void kill() {
+    public void kill() {
         process().ifPresent(ProcessHandle::destroyForcibly);
         awaitEnd();
     }
 
     /** Sends SIGTERM and waits for the end of the controlled shutdown. */
-    void shutDown() {
+    public void shutDown() {
         process().ifPresent(ProcessHandle::destroy);
         awaitEnd();
     }
@@ -140,7 +141,7 @@ record Node(Target target, Shape shape, int id, Options options) {
     }
 
     /** The directories of the topic's partitions, including those that wait for their deletion. */
-    List<Path> partitionDirectories(String topic) throws IOException {
+    public List<Path> partitionDirectories(String topic) throws IOException {
         try (Stream<Path> entries = Files.list(logDirectory())) {
             return entries.filter(entry -> entry.getFileName().toString().startsWith(topic + "-"))
                     .toList();

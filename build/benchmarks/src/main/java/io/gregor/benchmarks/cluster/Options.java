@@ -1,6 +1,7 @@
 package io.gregor.benchmarks.cluster;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A command line; the {@code --help} of its script explains it. Immutable. */
-final class Options {
+public final class Options {
     private static final Set<String> FLAGS = Set.of("--keep", "--stop", "--threads");
     private static final Set<String> TEXTS = Set.of("--dir", "--dist", "--kafka-libs", "--connections");
     private static final List<String> TARGETS = List.of("gregor", "kafka");
@@ -20,9 +21,9 @@ final class Options {
     private final Map<String, String> given = new HashMap<>();
 
     /** What a script takes besides the options that both have. */
-    record Syntax(List<String> loads, Set<String> texts, Map<String, Range> numbers) {}
+    public record Syntax(List<String> loads, Set<String> texts, Map<String, Range> numbers) {}
 
-    record Range(int standard, int min, int max) {
+    public record Range(int standard, int min, int max) {
         int parse(String option, String text) {
             int value = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
             if (value < min || value > max) {
@@ -34,7 +35,7 @@ final class Options {
     }
 
     /** Checks all arguments, so that a mistake shows before a node starts. Of a repeated option the last one counts. */
-    Options(Syntax syntax, String... arguments) {
+    public Options(Syntax syntax, String... arguments) {
         this.syntax = syntax;
         for (Iterator<String> rest = List.of(arguments).iterator(); rest.hasNext(); ) {
             String option = rest.next();
@@ -62,26 +63,34 @@ final class Options {
                 || option.equals("--targets");
     }
 
-    boolean has(String flag) {
+    public boolean has(String flag) {
         return given.containsKey(flag);
     }
 
-    int number(String option) {
+    public int number(String option) {
         Range range = required(syntax.numbers(), option);
         String text = given.get(option);
         return text == null ? range.standard() : range.parse(option, text);
     }
 
-    Path path(String option) {
+    public Path path(String option) {
         return Path.of(required(given, option)).toAbsolutePath().normalize();
     }
 
-    List<String> loads() {
+    public Duration window() {
+        return Duration.ofMillis(number("--window-ms"));
+    }
+
+    public long windowBytes() {
+        return number("--window-mb") * 1_000_000L;
+    }
+
+    public List<String> loads() {
         return chosen("--loads", syntax.loads());
     }
 
     /** Kafka comes last. */
-    List<Target> targets() {
+    public List<Target> targets() {
         List<String> names = chosen("--targets", TARGETS);
         return Stream.of(Target.values())
                 .filter(target -> target == Target.BASELINE ? has("--baseline") : names.contains(target.toString()))
@@ -89,7 +98,7 @@ final class Options {
     }
 
     /** Whether the name contains one of the texts of {@code --cases}, in any case of letters. */
-    boolean wantsCase(String name) {
+    public boolean wantsCase(String name) {
         return Stream.of(given.getOrDefault("--cases", "").split(",", -1))
                 .anyMatch(text -> name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
     }
@@ -105,9 +114,10 @@ final class Options {
         return known.stream().filter(names::contains).toList();
     }
 
-    List<Integer> connections() {
+    public List<Integer> connections() {
         return Stream.of(given.getOrDefault("--connections", "1,16,64").split(",", -1))
                 .map(text -> CONNECTIONS.parse("--connections", text))
+                .distinct()
                 .toList();
     }
 

@@ -79,7 +79,7 @@ final class ProduceLoad {
         for (int pair = 0; pair < pairs; pair++) {
             StringBuilder line = new StringBuilder(load + ", pair " + (pair + 1) + "/" + pairs);
             for (Side side : Steps.inTurn(sides, pair)) {
-                Window window = window(side, connections, Duration.ofMillis(options.number("--window-ms")));
+                Window window = window(side, connections, options.window());
                 add(load, side.cluster().target(), window);
                 profile.add(side.cluster(), window.cpu(), work(window));
                 line.append(summary(side, window));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The figures of a run. The n-th values of the two targets in a row are a pair. Shared: any thread. */
-final class Report {
+public final class Report {
     /** Tells how far the warm-up has come, and has no ratio. */
     static final String JIT_SHARE = "JIT compilers, % of CPU";
 
@@ -61,7 +61,7 @@ final class Report {
                 .toArray();
     }
 
-    private static String median(double[] values) {
+    public static String median(double[] values) {
         return values.length == 0 ? "" : figure(quantile(values, 0.5));
     }
 
@@ -69,22 +69,22 @@ final class Report {
         return String.format(Locale.ROOT, "%.2f", quantile(ratios, fraction));
     }
 
-    static double quantile(double[] values, double fraction) {
+    public static double quantile(double[] values, double fraction) {
         double[] sorted = Arrays.stream(values).sorted().toArray();
         double rank = fraction * (sorted.length - 1);
         double below = sorted[(int) rank];
         return below + (sorted[(int) Math.ceil(rank)] - below) * (rank - Math.floor(rank));
     }
 
-    static String figure(double value) {
+    public static String figure(double value) {
         return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f", value);
     }
 
-    static String count(int count, String noun) {
+    public static String count(int count, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
-    static String line(String... cells) {
+    public static String line(String... cells) {
         return "| " + String.join(" | ", cells) + " |\n";
     }
 }

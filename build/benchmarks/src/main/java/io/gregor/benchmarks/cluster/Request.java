@@ -19,14 +19,14 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /** A request and the node that it goes to. The versions are fixed, so that all targets get the same bytes. Immutable. */
-record Request(Node node, int version, ApiMessage body) {
-    static final MemoryRecords SMALL_BATCH = batch(1, 100);
-    static final int ACKS_ALL = -1;
-    static final int CORRELATION_ID_POSITION = 8;
+public record Request(Node node, int version, ApiMessage body) {
+    public static final MemoryRecords SMALL_BATCH = batch(1, 100);
+    public static final int ACKS_ALL = -1;
+    public static final int CORRELATION_ID_POSITION = 8;
 
     private static final String CLIENT_ID = "benchmark";
 
-    static MemoryRecords batch(int count, int valueBytes) {
+    public static MemoryRecords batch(int count, int valueBytes) {
         byte[] value = new byte[valueBytes];
         new Random(0).nextBytes(value);
         SimpleRecord[] records = new SimpleRecord[count];
@@ -34,21 +34,21 @@ record Request(Node node, int version, ApiMessage body) {
         return MemoryRecords.withRecords(Compression.NONE, records);
     }
 
-    static Request apiVersions(Node node) {
+    public static Request apiVersions(Node node) {
         return new Request(node, 4, new ApiVersionsRequestData().setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1"));
     }
 
-    static Request metadata(Node node, List<String> topics) {
+    public static Request metadata(Node node, List<String> topics) {
         var named = topics.stream().map(topic -> new MetadataRequestData.MetadataRequestTopic().setName(topic)).toList();
         return new Request(node, 12, new MetadataRequestData().setAllowAutoTopicCreation(false).setTopics(named));
     }
 
     /** One request for each partition. */
-    static List<Request> produce(List<Cluster.Partition> partitions, int acks, MemoryRecords batch) {
+    public static List<Request> produce(List<Cluster.Partition> partitions, int acks, MemoryRecords batch) {
         return partitions.stream().map(partition -> produce(partition, acks, batch)).toList();
     }
 
-    static Request produce(Cluster.Partition partition, int acks, MemoryRecords batch) {
+    public static Request produce(Cluster.Partition partition, int acks, MemoryRecords batch) {
         ProduceRequestData body = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(30_000);
         var records = new ProduceRequestData.PartitionProduceData().setIndex(partition.index()).setRecords(batch);
         body.topicData().add(new ProduceRequestData.TopicProduceData().setTopicId(partition.topicId()).setPartitionData(List.of(records)));
@@ -56,7 +56,7 @@ record Request(Node node, int version, ApiMessage body) {
     }
 
     /** Reads partitions of one topic and leader from offset 0, without a fetch session and without waiting. */
-    static Request fetch(List<Cluster.Partition> partitions, int partitionMaxBytes) {
+    public static Request fetch(List<Cluster.Partition> partitions, int partitionMaxBytes) {
         var wanted = partitions.stream()
                 .map(partition -> new FetchRequestData.FetchPartition().setPartition(partition.index()).setPartitionMaxBytes(partitionMaxBytes))
                 .toList();
@@ -69,25 +69,25 @@ record Request(Node node, int version, ApiMessage body) {
     }
 
     /** The bytes for the socket, with correlation id 0. */
-    ByteBuffer frame() {
+    public ByteBuffer frame() {
         RequestHeader header = header(0);
         ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), body, (short) version);
         return ByteBuffer.allocate(Integer.BYTES + bytes.remaining()).putInt(bytes.remaining()).put(bytes).flip();
     }
 
     /** The same in a buffer that a channel writes without a copy. */
-    ByteBuffer directFrame() {
+    public ByteBuffer directFrame() {
         ByteBuffer frame = frame();
         return ByteBuffer.allocateDirect(frame.remaining()).put(frame).flip();
     }
 
     /** Reads a response without its length. Throws if it has another correlation id. */
-    AbstractResponse parse(ByteBuffer response, int correlationId) {
+    public AbstractResponse parse(ByteBuffer response, int correlationId) {
         return AbstractResponse.parseResponse(response, header(correlationId));
     }
 
     /** One of the errors in the response, or {@code NONE}. */
-    static Errors error(AbstractResponse response) {
+    public static Errors error(AbstractResponse response) {
         for (Errors error : response.errorCounts().keySet()) {
             if (error != Errors.NONE) {
                 return error;

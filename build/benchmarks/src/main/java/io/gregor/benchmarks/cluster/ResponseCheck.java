@@ -16,14 +16,14 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /** Checks the responses of one connection to a request that it repeats. Owned by the thread that reads them. */
-final class ResponseCheck {
+public final class ResponseCheck {
     private static final int MAX_REMEMBERED_BYTES = 4_096;
 
     private final Request request;
     private ByteBuffer lastRight = ByteBuffer.allocate(0);
     private long lastOffset = -1;
 
-    ResponseCheck(Request request) {
+    public ResponseCheck(Request request) {
         this.request = request;
     }
 
@@ -31,7 +31,7 @@ final class ResponseCheck {
      * The error of a response without its length. Throws if it belongs to another request, acknowledges no new offset,
      * or lacks the fetched records. A repetition of a right response is only compared, which spares the shared cores.
      */
-    Errors check(ByteBuffer response, int correlationId) {
+    public Errors check(ByteBuffer response, int correlationId) {
         ByteBuffer rest = response.slice(response.position() + Integer.BYTES, response.remaining() - Integer.BYTES);
         if (response.getInt(response.position()) == correlationId && rest.equals(lastRight)) {
             return Errors.NONE;

@@ -3,7 +3,7 @@ package io.gregor.benchmarks.cluster;
 import java.util.List;
 
 /** A kind of cluster. Each has its own homes and ports, so all can exist side by side. Immutable. */
-enum Shape {
+public enum Shape {
     THREE_NODES("node", 0, 1, 2, 3),
     /** One node that is warmed up once and serves many loads. */
     WARM_NODE("warm", 30, 1),

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Orders, times and announces the steps of a run. Shared: any thread. */
-final class Steps {
+public final class Steps {
     private static final long START_NS = System.nanoTime();
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -28,13 +28,13 @@ final class Steps {
 
     private Steps() {}
 
-    static void progress(String text) {
+    public static void progress(String text) {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - START_NS);
         System.err.println(String.format(Locale.ROOT, "[%d:%02d] %s", seconds / 60, seconds % 60, text));
     }
 
     /** A B for an even pair and B A for an odd one, so that a drift of the machine's speed favours neither. */
-    static <T> List<T> inTurn(List<T> subjects, int pair) {
+    public static <T> List<T> inTurn(List<T> subjects, int pair) {
         List<T> order = new ArrayList<>(subjects);
         if (pair % 2 == 1) {
             Collections.reverse(order);
@@ -78,7 +78,7 @@ final class Steps {
     }
 
     /** Waits for the end of a measured time. Asks less often as that time grows, which keeps it exact to 2 % or 10 ms. */
-    static void poll(String what, Callable<Boolean> condition) throws Exception {
+    public static void poll(String what, Callable<Boolean> condition) throws Exception {
         long startNs = System.nanoTime();
         while (!condition.call()) {
             Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
@@ -89,12 +89,12 @@ final class Steps {
         }
     }
 
-    static double secondsSince(long startNs) {
+    public static double secondsSince(long startNs) {
         return (System.nanoTime() - startNs) / 1e9;
     }
 
     /** Lets a time pass that is part of a measurement. */
-    static void letPass(Duration time) {
+    public static void letPass(Duration time) {
         long endNs = System.nanoTime() + time.toNanos();
         for (long leftNs = time.toNanos(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
             LockSupport.parkNanos(leftNs);
@@ -102,7 +102,7 @@ final class Steps {
     }
 
     /** Runs a program to its end and returns its output. */
-    static String execute(List<String> command) throws IOException, InterruptedException {
+    public static String execute(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {

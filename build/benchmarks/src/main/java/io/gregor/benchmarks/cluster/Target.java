@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** A broker that is measured, and the commands that format and start one of its nodes. Immutable. */
-enum Target {
+public enum Target {
     GREGOR,
     /** Another build of Gregor. */
     BASELINE,
@@ -90,12 +90,12 @@ enum Target {
         return command;
     }
 
-    static String jdkTool(String name) {
+    public static String jdkTool(String name) {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
     /** The distribution, or the directory of Kafka's jars. */
-    Path installation(Options options) {
+    public Path installation(Options options) {
         return options.path(option());
     }
 

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The CPU time of a load by kind of thread. Shared: any thread. */
-final class ThreadProfile {
+public final class ThreadProfile {
     private static final Pattern DUMPED_THREAD = Pattern.compile("(?m)^\"(.*)\".* nid=(\\w+)");
     private static final double SMALLEST_SHARE = 0.002;
 
@@ -18,12 +18,12 @@ final class ThreadProfile {
 
     private record Sample(Cluster cluster, CpuTime cpu, double work) {}
 
-    synchronized void add(Cluster cluster, CpuTime cpu, double work) {
+    public synchronized void add(Cluster cluster, CpuTime cpu, double work) {
         samples.add(new Sample(cluster, cpu, work));
     }
 
     /** One table for each target. Takes a thread dump of each running node for the full names. */
-    synchronized String markdown(String load, String unit) throws IOException, InterruptedException {
+    public synchronized String markdown(String load, String unit) throws IOException, InterruptedException {
         StringBuilder text = new StringBuilder();
         for (Cluster cluster : samples.stream().map(Sample::cluster).distinct().toList()) {
             Map<String, Double> micros = microsByKind(cluster);

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
  *
  * <p>The topic takes further writes, but can be neither consumed nor recovered. Shared: any thread.
  */
-final class WrittenPages {
+public final class WrittenPages {
     /** A fetch near the log end scans from the index entry before it, so the last two batches must stay. */
     private static final long KEPT_BYTES = 4L << 20;
 
     private WrittenPages() {}
 
     /** All replicas must have the whole log, as after acknowledged writes with a full ISR. */
-    static void discard(Cluster cluster, String topic) throws IOException, InterruptedException {
+    public static void discard(Cluster cluster, String topic) throws IOException, InterruptedException {
         for (Node node : cluster.nodes()) {
             for (Path directory : node.partitionDirectories(topic)) {
                 if (!directory.toString().endsWith("-delete")) {

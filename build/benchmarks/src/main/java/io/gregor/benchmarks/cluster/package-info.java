@@ -1,4 +1,4 @@
 /**
- * Measures three Gregor nodes and three Kafka nodes side by side. The nodes are processes of their own and are seen only from outside: through their sockets, their files and Linux's {@code /proc}.
+ * Measures Gregor and Kafka side by side, as clusters of one node or of three. The nodes are processes of their own and are seen only from outside: through their sockets, their files and Linux's {@code /proc}.
  */
 package io.gregor.benchmarks.cluster;

@@ -30,6 +30,13 @@ class CpuTimeTest {
     }
 
     @Test
+    void processCountsWithItsEndedChildren() {
+        String stat = "7 (a) b) S 1 7 7 0 -1 4194560 10 20 0 0 100 50 3 2 20 0 30 0 4711 9000 800";
+
+        assertThat(ProcessStat.parse(stat)).isEqualTo(new ProcessStat(1.55, 4711));
+    }
+
+    @Test
     void kindsOfThreadsHaveNoNumbersOrPaths() {
         String dump =
                 """

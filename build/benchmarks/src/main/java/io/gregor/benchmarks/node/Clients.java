@@ -1,0 +1,38 @@
+package io.gregor.benchmarks.node;
+
+import io.gregor.benchmarks.cluster.Certificate;
+import io.gregor.benchmarks.cluster.Cluster;
+import io.gregor.benchmarks.cluster.Node;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Kafka's own clients for a cluster. All settings that are not named here have their defaults. Immutable. */
+record Clients(Cluster cluster, boolean usesTls) {
+    KafkaProducer<byte[], byte[]> producer(int batchBytes, String compression) {
+        Map<String, Object> settings = settings();
+        settings.putAll(Map.of("acks", "all", "linger.ms", 5, "batch.size", batchBytes, "compression.type", compression));
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /** A consumer of all partitions, without a group. The short wait keeps a fetch at the log end from delaying a seek. */
+    KafkaConsumer<byte[], byte[]> consumer(String topic) {
+        Map<String, Object> settings = settings();
+        settings.putAll(Map.of("fetch.max.wait.ms", 10, "auto.offset.reset", "none"));
+        var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        consumer.assign(IntStream.range(0, Load.PARTITIONS).mapToObj(index -> new TopicPartition(topic, index)).toList());
+        return consumer;
+    }
+
+    private Map<String, Object> settings() {
+        Node node = cluster.node(1);
+        Map<String, Object> settings = new HashMap<>(usesTls ? new Certificate(cluster.options()).clientSettings() : Map.of());
+        settings.put("bootstrap.servers", Node.HOST + ":" + (usesTls ? node.tlsPort() : node.port()));
+        return settings;
+    }
+}

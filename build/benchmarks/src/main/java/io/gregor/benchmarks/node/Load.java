@@ -1,0 +1,28 @@
+package io.gregor.benchmarks.node;
+
+import io.gregor.benchmarks.cluster.Cluster;
+import io.gregor.benchmarks.cluster.Shape;
+import java.util.List;
+
+/** A group of cases that share their nodes and one table. {@link Runs} calls it on the main thread. */
+interface Load {
+    /** The partitions of the topics that take traffic. */
+    int PARTITIONS = 6;
+
+    interface Measurement {
+        Sample take(Cluster cluster) throws Exception;
+    }
+
+    /** @param unit what the work of its samples counts */
+    record Case(String name, String unit, Measurement measurement) {}
+
+    Shape shape();
+
+    /** Called once for each target, before the cases. The nodes run, except a {@link Shape#FRESH_NODE}. */
+    void prepare(Cluster cluster) throws Exception;
+
+    List<Case> cases();
+
+    /** How often a case may be run and discarded while the node's JIT compilers are busy with it. */
+    int maxWarmUps();
+}

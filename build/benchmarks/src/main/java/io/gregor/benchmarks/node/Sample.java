@@ -1,0 +1,51 @@
+package io.gregor.benchmarks.node;
+
+import io.gregor.benchmarks.cluster.Cluster;
+import io.gregor.benchmarks.cluster.CpuTime;
+import io.gregor.benchmarks.cluster.Steps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** One run of a case on one target: the CPU time of its nodes, the work done, and the figures for the table. Immutable. */
+record Sample(CpuTime cpu, double seconds, double work, List<Figure> figures) {
+    record Figure(String metric, double amount, Goal goal) {}
+
+    /** Measures a step that returns how much work it has done. */
+    static Sample of(Cluster cluster, Callable<Number> step) throws Exception {
+        List<Long> pids = cluster.pids();
+        CpuTime before = CpuTime.of(pids);
+        long startNs = System.nanoTime();
+        double work = step.call().doubleValue();
+        double seconds = Steps.secondsSince(startNs);
+        return new Sample(CpuTime.of(pids).since(before), seconds, work, List.of());
+    }
+
+    double microsPerUnit() {
+        return cpu.micros() / work;
+    }
+
+    /** For the growth of a cost: the JIT compilers' work does not belong to the size at which it happens. */
+    double microsPerUnitWithoutCompilers() {
+        return cpu.microsWithoutCompilers() / work;
+    }
+
+    double unitsPerSecond() {
+        return work / seconds;
+    }
+
+    /** Adds the figures of work that counts in MB. */
+    Sample withBulkFigures(Goal cpuGoal, Goal throughputGoal) {
+        return with("CPU per GB, s", microsPerUnit() / 1_000, cpuGoal).with("MB/s", unitsPerSecond(), throughputGoal);
+    }
+
+    Sample with(String metric, double amount) {
+        return with(metric, amount, Goal.NONE);
+    }
+
+    Sample with(String metric, double amount, Goal goal) {
+        List<Figure> more = new ArrayList<>(figures);
+        more.add(new Figure(metric, amount, goal));
+        return new Sample(cpu, seconds, work, List.copyOf(more));
+    }
+}
