@@ -38,9 +38,13 @@ public record Certificate(Options options) {
 
     public Map<String, Object> clientSettings() {
         return Map.of(
-                "security.protocol", "SSL",
-                "ssl.truststore.type", "PKCS12",
-                "ssl.truststore.location", file().toString(),
-                "ssl.truststore.password", PASSWORD);
+                "security.protocol",
+                "SSL",
+                "ssl.truststore.type",
+                "PKCS12",
+                "ssl.truststore.location",
+                file().toString(),
+                "ssl.truststore.password",
+                PASSWORD);
     }
 }

@@ -198,6 +198,13 @@ public record Cluster(Target target, Shape shape, Options options) {
                 nodes().stream().map(node -> Node.HOST + ":" + node.port()).toList();
         int timeoutMs = (int) timeout.toMillis();
         return Admin.create(Map.of(
-                "bootstrap.servers", servers, "reconnect.backoff.max.ms", POLL_MS, "request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs));
+                "bootstrap.servers",
+                servers,
+                "reconnect.backoff.max.ms",
+                POLL_MS,
+                "request.timeout.ms",
+                timeoutMs,
+                "default.api.timeout.ms",
+                timeoutMs));
     }
 }

@@ -28,7 +28,9 @@ public final class Command {
     }
 
     public static String reason(Exception fault) {
-        return fault instanceof IllegalStateException && fault.getMessage() != null ? fault.getMessage() : fault.toString();
+        return fault instanceof IllegalStateException && fault.getMessage() != null
+                ? fault.getMessage()
+                : fault.toString();
     }
 
     public static void stopAtExit(List<Cluster> clusters) {

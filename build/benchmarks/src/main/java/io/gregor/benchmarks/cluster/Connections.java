@@ -27,7 +27,8 @@ public final class Connections implements AutoCloseable {
     }
 
     /** Connections that take the partitions in turn and write with {@code acks=all}. */
-    public static Connections producing(List<Cluster.Partition> partitions, int count, MemoryRecords batch) throws IOException {
+    public static Connections producing(List<Cluster.Partition> partitions, int count, MemoryRecords batch)
+            throws IOException {
         return new Connections(Request.produce(partitions, Request.ACKS_ALL, batch), count);
     }
 

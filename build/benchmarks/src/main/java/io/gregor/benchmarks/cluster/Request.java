@@ -35,33 +35,55 @@ public record Request(Node node, int version, ApiMessage body) {
     }
 
     public static Request apiVersions(Node node) {
-        return new Request(node, 4, new ApiVersionsRequestData().setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1"));
+        return new Request(
+                node,
+                4,
+                new ApiVersionsRequestData().setClientSoftwareName(CLIENT_ID).setClientSoftwareVersion("1"));
     }
 
     public static Request metadata(Node node, List<String> topics) {
-        var named = topics.stream().map(topic -> new MetadataRequestData.MetadataRequestTopic().setName(topic)).toList();
-        return new Request(node, 12, new MetadataRequestData().setAllowAutoTopicCreation(false).setTopics(named));
+        var named = topics.stream()
+                .map(topic -> new MetadataRequestData.MetadataRequestTopic().setName(topic))
+                .toList();
+        return new Request(
+                node,
+                12,
+                new MetadataRequestData().setAllowAutoTopicCreation(false).setTopics(named));
     }
 
     /** One request for each partition. */
     public static List<Request> produce(List<Cluster.Partition> partitions, int acks, MemoryRecords batch) {
-        return partitions.stream().map(partition -> produce(partition, acks, batch)).toList();
+        return partitions.stream()
+                .map(partition -> produce(partition, acks, batch))
+                .toList();
     }
 
     public static Request produce(Cluster.Partition partition, int acks, MemoryRecords batch) {
         ProduceRequestData body = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(30_000);
-        var records = new ProduceRequestData.PartitionProduceData().setIndex(partition.index()).setRecords(batch);
-        body.topicData().add(new ProduceRequestData.TopicProduceData().setTopicId(partition.topicId()).setPartitionData(List.of(records)));
+        var records = new ProduceRequestData.PartitionProduceData()
+                .setIndex(partition.index())
+                .setRecords(batch);
+        body.topicData()
+                .add(new ProduceRequestData.TopicProduceData()
+                        .setTopicId(partition.topicId())
+                        .setPartitionData(List.of(records)));
         return new Request(partition.leader(), 13, body);
     }
 
     /** Reads partitions of one topic and leader from offset 0, without a fetch session and without waiting. */
     public static Request fetch(List<Cluster.Partition> partitions, int partitionMaxBytes) {
         var wanted = partitions.stream()
-                .map(partition -> new FetchRequestData.FetchPartition().setPartition(partition.index()).setPartitionMaxBytes(partitionMaxBytes))
+                .map(partition -> new FetchRequestData.FetchPartition()
+                        .setPartition(partition.index())
+                        .setPartitionMaxBytes(partitionMaxBytes))
                 .toList();
-        var topic = new FetchRequestData.FetchTopic().setTopicId(partitions.get(0).topicId()).setPartitions(wanted);
-        return new Request(partitions.get(0).leader(), 17, new FetchRequestData().setMinBytes(1).setTopics(List.of(topic)));
+        var topic = new FetchRequestData.FetchTopic()
+                .setTopicId(partitions.get(0).topicId())
+                .setPartitions(wanted);
+        return new Request(
+                partitions.get(0).leader(),
+                17,
+                new FetchRequestData().setMinBytes(1).setTopics(List.of(topic)));
     }
 
     ApiKeys api() {
@@ -72,7 +94,10 @@ public record Request(Node node, int version, ApiMessage body) {
     public ByteBuffer frame() {
         RequestHeader header = header(0);
         ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), body, (short) version);
-        return ByteBuffer.allocate(Integer.BYTES + bytes.remaining()).putInt(bytes.remaining()).put(bytes).flip();
+        return ByteBuffer.allocate(Integer.BYTES + bytes.remaining())
+                .putInt(bytes.remaining())
+                .put(bytes)
+                .flip();
     }
 
     /** The same in a buffer that a channel writes without a copy. */

@@ -58,7 +58,8 @@ public final class ResponseCheck {
             return hasRecords((FetchRequestData) request.body(), fetched);
         }
         if (response instanceof MetadataResponseData metadata) {
-            return metadata.topics().size() == ((MetadataRequestData) request.body()).topics().size();
+            return metadata.topics().size()
+                    == ((MetadataRequestData) request.body()).topics().size();
         }
         return true;
     }
@@ -74,10 +75,15 @@ public final class ResponseCheck {
     /** A broker may leave out the part of a batch that does not fit, so half of the limit is enough. */
     private static boolean hasRecords(FetchRequestData asked, FetchResponseData response) {
         var wanted = asked.topics().get(0).partitions();
-        var partitions = response.responses().stream().flatMap(topic -> topic.partitions().stream()).toList();
+        var partitions = response.responses().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
         return partitions.size() == wanted.size()
-                && partitions.stream().map(FetchResponse::recordsOrFail).allMatch(records ->
-                        records.sizeInBytes() >= wanted.get(0).partitionMaxBytes() / 2 && beginsTheLog(records));
+                && partitions.stream()
+                        .map(FetchResponse::recordsOrFail)
+                        .allMatch(records ->
+                                records.sizeInBytes() >= wanted.get(0).partitionMaxBytes() / 2
+                                        && beginsTheLog(records));
     }
 
     private static boolean beginsTheLog(Records records) {

@@ -64,7 +64,9 @@ final class BulkFetchLoad implements Load {
 
     private Sample consume(Cluster cluster, boolean usesTls) throws Exception {
         try (var consumer = new Clients(cluster, usesTls).consumer(topic)) {
-            long records = consumer.endOffsets(consumer.assignment()).values().stream().mapToLong(Long::longValue).sum();
+            long records = consumer.endOffsets(consumer.assignment()).values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
             return Sample.of(cluster, () -> {
                         long endNs = System.nanoTime() + options.window().toNanos();
                         long bytes = 0;
@@ -95,7 +97,8 @@ final class BulkFetchLoad implements Load {
     }
 
     private Sample fetch(Cluster cluster) throws Exception {
-        try (Connections connection = new Connections(List.of(Request.fetch(partitions.get(cluster), PARTITION_MAX_BYTES)), 1)) {
+        try (Connections connection =
+                new Connections(List.of(Request.fetch(partitions.get(cluster), PARTITION_MAX_BYTES)), 1)) {
             connection.run(options.window().dividedBy(20), Long.MAX_VALUE);
             long beforeBytes = connection.receivedBytes();
             return Sample.of(cluster, () -> {

@@ -59,7 +59,8 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
         Duration time = options.window().multipliedBy(2);
         long maxBytes = options.windowBytes();
         Sample sample;
-        try (var producer = new Clients(cluster, variant.usesTls()).producer(variant.batchKb() * 1_024, variant.compression())) {
+        try (var producer =
+                new Clients(cluster, variant.usesTls()).producer(variant.batchKb() * 1_024, variant.compression())) {
             send(producer, values, time.dividedBy(10), maxBytes / 10);
             sample = Sample.of(cluster, () -> send(producer, values, time, maxBytes) / 1e6);
         }
@@ -70,7 +71,8 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
     }
 
     /** Sends until a limit is reached, waits for all acknowledgements, and returns the bytes of the values. */
-    private static long send(KafkaProducer<byte[], byte[]> producer, byte[][] values, Duration maxTime, long maxBytes) throws Exception {
+    private static long send(KafkaProducer<byte[], byte[]> producer, byte[][] values, Duration maxTime, long maxBytes)
+            throws Exception {
         AtomicReference<Exception> failure = new AtomicReference<>();
         Callback callback = (metadata, fault) -> {
             if (fault != null) {
@@ -99,8 +101,9 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
         Arrays.setAll(values, index -> {
             StringBuilder text = new StringBuilder();
             while (text.length() < valueBytes) {
-                text.append("{\"customer\":" + random.nextInt(1_000_000) + ",\"item\":\"" + Long.toHexString(random.nextLong())
-                        + "\",\"quantity\":" + random.nextInt(10) + ",\"status\":\"ordered\"}");
+                text.append("{\"customer\":" + random.nextInt(1_000_000) + ",\"item\":\""
+                        + Long.toHexString(random.nextLong()) + "\",\"quantity\":" + random.nextInt(10)
+                        + ",\"status\":\"ordered\"}");
             }
             return text.substring(0, valueBytes).getBytes(StandardCharsets.US_ASCII);
         });

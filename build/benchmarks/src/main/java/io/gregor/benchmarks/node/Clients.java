@@ -16,7 +16,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 record Clients(Cluster cluster, boolean usesTls) {
     KafkaProducer<byte[], byte[]> producer(int batchBytes, String compression) {
         Map<String, Object> settings = settings();
-        settings.putAll(Map.of("acks", "all", "linger.ms", 5, "batch.size", batchBytes, "compression.type", compression));
+        settings.putAll(
+                Map.of("acks", "all", "linger.ms", 5, "batch.size", batchBytes, "compression.type", compression));
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -25,13 +26,16 @@ record Clients(Cluster cluster, boolean usesTls) {
         Map<String, Object> settings = settings();
         settings.putAll(Map.of("fetch.max.wait.ms", 10, "auto.offset.reset", "none"));
         var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(IntStream.range(0, Load.PARTITIONS).mapToObj(index -> new TopicPartition(topic, index)).toList());
+        consumer.assign(IntStream.range(0, Load.PARTITIONS)
+                .mapToObj(index -> new TopicPartition(topic, index))
+                .toList());
         return consumer;
     }
 
     private Map<String, Object> settings() {
         Node node = cluster.node(1);
-        Map<String, Object> settings = new HashMap<>(usesTls ? new Certificate(cluster.options()).clientSettings() : Map.of());
+        Map<String, Object> settings =
+                new HashMap<>(usesTls ? new Certificate(cluster.options()).clientSettings() : Map.of());
         settings.put("bootstrap.servers", Node.HOST + ":" + (usesTls ? node.tlsPort() : node.port()));
         return settings;
     }

@@ -52,13 +52,16 @@ record ConnectionsLoad(Options options, WarmUp warmUp) implements Load {
             double fewBytes = (double) (withFew.bytes() - withNone.bytes()) / few;
             double manyBytes = (double) (withMany.bytes() - withNone.bytes()) / many;
             double fewMicros = first.microsPerUnitWithoutCompilers();
-            double manyMicros = (first.cpu().microsWithoutCompilers() + rest.cpu().microsWithoutCompilers()) / many;
+            double manyMicros =
+                    (first.cpu().microsWithoutCompilers() + rest.cpu().microsWithoutCompilers()) / many;
             String ofFew = " each of " + Report.count(few, "connection");
             String ofMany = " each of " + Report.count(many, "connection");
             return rest.with("live heap for" + ofFew + ", B", fewBytes)
                     .with("live heap for" + ofMany + ", B", manyBytes, HEAP_GOAL)
                     .with("growth of the heap for each", manyBytes / fewBytes, Goal.GROWTH)
-                    .with("direct buffers for" + ofMany, (double) Math.max(0, withMany.directBuffers() - withNone.directBuffers()) / many)
+                    .with(
+                            "direct buffers for" + ofMany,
+                            (double) Math.max(0, withMany.directBuffers() - withNone.directBuffers()) / many)
                     .with("CPU to open" + ofFew + ", us", fewMicros)
                     .with("CPU to open" + ofMany + ", us", manyMicros)
                     .with("growth of the CPU for each", manyMicros / fewMicros, Goal.GROWTH);
@@ -72,7 +75,9 @@ record ConnectionsLoad(Options options, WarmUp warmUp) implements Load {
     private static int connect(Node node, List<Caller> open, int count) throws IOException {
         Request request = Request.apiVersions(node);
         for (int left = count; left > 0; left -= AT_ONCE) {
-            List<Caller> some = Stream.generate(() -> new Caller(node)).limit(Math.min(left, AT_ONCE)).toList();
+            List<Caller> some = Stream.generate(() -> new Caller(node))
+                    .limit(Math.min(left, AT_ONCE))
+                    .toList();
             open.addAll(some);
             for (Caller caller : some) {
                 caller.send(request);

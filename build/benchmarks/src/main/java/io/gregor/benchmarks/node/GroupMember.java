@@ -51,13 +51,20 @@ final class GroupMember {
         });
         take(caller.call(heartbeat(body())));
         var offsets = assigned.get(0).partitions().stream()
-                .map(index -> new OffsetCommitRequestData.OffsetCommitRequestPartition().setPartitionIndex(index).setCommittedOffset(1))
+                .map(index -> new OffsetCommitRequestData.OffsetCommitRequestPartition()
+                        .setPartitionIndex(index)
+                        .setCommittedOffset(1))
                 .toList();
-        caller.call(new Request(caller.node(), 9, new OffsetCommitRequestData()
-                .setGroupId(groupId)
-                .setMemberId(memberId)
-                .setGenerationIdOrMemberEpoch(epoch)
-                .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic().setName(topic).setPartitions(offsets)))));
+        caller.call(new Request(
+                caller.node(),
+                9,
+                new OffsetCommitRequestData()
+                        .setGroupId(groupId)
+                        .setMemberId(memberId)
+                        .setGenerationIdOrMemberEpoch(epoch)
+                        .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic()
+                                .setName(topic)
+                                .setPartitions(offsets)))));
     }
 
     void leave() throws IOException {
@@ -65,7 +72,11 @@ final class GroupMember {
     }
 
     private ConsumerGroupHeartbeatRequestData body() {
-        return new ConsumerGroupHeartbeatRequestData().setGroupId(groupId).setMemberId(memberId).setMemberEpoch(epoch).setTopicPartitions(assigned);
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(groupId)
+                .setMemberId(memberId)
+                .setMemberEpoch(epoch)
+                .setTopicPartitions(assigned);
     }
 
     private Request heartbeat(ConsumerGroupHeartbeatRequestData body) {
@@ -77,7 +88,9 @@ final class GroupMember {
         epoch = response.memberEpoch();
         if (response.assignment() != null) {
             assigned = response.assignment().topicPartitions().stream()
-                    .map(owned -> new ConsumerGroupHeartbeatRequestData.TopicPartitions().setTopicId(owned.topicId()).setPartitions(owned.partitions()))
+                    .map(owned -> new ConsumerGroupHeartbeatRequestData.TopicPartitions()
+                            .setTopicId(owned.topicId())
+                            .setPartitions(owned.partitions()))
                     .toList();
         }
     }

@@ -56,7 +56,9 @@ record GroupsLoad(Options options) implements Load {
     /** Deletes the groups afterwards, outside the measured time. */
     private static Sample joinAndCommit(Cluster cluster, int count) throws Exception {
         try (Caller caller = new Caller(cluster.node(1))) {
-            List<GroupMember> members = Stream.generate(() -> new GroupMember(caller, TOPIC)).limit(count).toList();
+            List<GroupMember> members = Stream.generate(() -> new GroupMember(caller, TOPIC))
+                    .limit(count)
+                    .toList();
             Sample sample = Sample.of(cluster, () -> {
                 for (GroupMember member : members) {
                     member.join();

@@ -45,7 +45,8 @@ final class LatencyLoad implements Load {
             double[] rates = new double[3];
             for (int i = 0; i < rates.length; i++) {
                 Machine.settle(Cluster.of(shape(), options));
-                rates[i] = SmallLoad.window(cluster, requests.get(cluster), CONNECTIONS).unitsPerSecond();
+                rates[i] = SmallLoad.window(cluster, requests.get(cluster), CONNECTIONS)
+                        .unitsPerSecond();
             }
             Steps.progress(cluster.target() + ": sustains " + Report.median(rates) + " requests/s");
             perSecond = (int) Math.ceil(SHARE_OF_SUSTAINED * Report.quantile(rates, 0.5));
@@ -59,7 +60,10 @@ final class LatencyLoad implements Load {
 
     @Override
     public List<Case> cases() {
-        return List.of(new Case(SmallRequest.PRODUCE + (options.has("--rate") ? " at a fixed rate" : " at 70 % load"), "request", this::measure));
+        return List.of(new Case(
+                SmallRequest.PRODUCE + (options.has("--rate") ? " at a fixed rate" : " at 70 % load"),
+                "request",
+                this::measure));
     }
 
     private Sample measure(Cluster cluster) throws Exception {

@@ -24,8 +24,10 @@ record Machine(long nowNs, double othersSeconds, double stolenSeconds) {
     private static final double QUIET_CORES = 0.3;
 
     static Machine read(List<Cluster> clusters) throws IOException {
+        long nowNs = System.nanoTime();
         // user, nice, system, idle, iowait, irq, softirq, steal
-        double[] seconds = Stream.of(Files.readAllLines(Path.of("/proc/stat")).get(0).split(" +", -1))
+        double[] seconds = Stream.of(
+                        Files.readAllLines(Path.of("/proc/stat")).get(0).split(" +", -1))
                 .skip(1)
                 .mapToDouble(ticks -> Long.parseLong(ticks) / ProcessStat.TICKS_PER_SECOND)
                 .toArray();
@@ -34,7 +36,7 @@ record Machine(long nowNs, double othersSeconds, double stolenSeconds) {
         for (long pid : runningPids(clusters)) {
             others -= ProcessStat.of(pid).cpuSeconds();
         }
-        return new Machine(System.nanoTime(), others, seconds[7]);
+        return new Machine(nowNs, others, seconds[7]);
     }
 
     String disturbanceSince(Machine earlier) {
@@ -48,7 +50,8 @@ record Machine(long nowNs, double othersSeconds, double stolenSeconds) {
 
     /** Writes the dirty pages, and gives the nodes up to two seconds to finish what earlier work has left to them. */
     static void settle(List<Cluster> clusters) throws IOException, InterruptedException {
-        Steps.execute(List.of("sync", "-f", clusters.get(0).options().path("--dir").toString()));
+        Steps.execute(
+                List.of("sync", "-f", clusters.get(0).options().path("--dir").toString()));
         List<Long> pids = runningPids(clusters);
         for (int probe = 0; probe < MAX_PROBES; probe++) {
             CpuTime before = CpuTime.of(pids);
@@ -61,6 +64,8 @@ record Machine(long nowNs, double othersSeconds, double stolenSeconds) {
     }
 
     private static List<Long> runningPids(List<Cluster> clusters) {
-        return clusters.stream().flatMap(cluster -> cluster.runningPids().stream()).toList();
+        return clusters.stream()
+                .flatMap(cluster -> cluster.runningPids().stream())
+                .toList();
     }
 }

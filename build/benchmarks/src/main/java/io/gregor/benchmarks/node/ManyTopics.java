@@ -35,22 +35,33 @@ record ManyTopics(String prefix, int partitions) {
     void create(Caller caller) throws IOException {
         CreateTopicsRequestData body = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
         sizes().forEach((name, size) -> body.topics()
-                .add(new CreateTopicsRequestData.CreatableTopic().setName(name).setNumPartitions(size).setReplicationFactor((short) 1)));
+                .add(new CreateTopicsRequestData.CreatableTopic()
+                        .setName(name)
+                        .setNumPartitions(size)
+                        .setReplicationFactor((short) 1)));
         caller.call(new Request(caller.node(), 7, body));
     }
 
     /** Returns when the node has renamed the directories, whose files it deletes a minute later. */
     void delete(Caller caller) throws Exception {
-        caller.call(new Request(caller.node(), 5, new DeleteTopicsRequestData().setTopicNames(names()).setTimeoutMs(TIMEOUT_MS)));
-        Steps.poll("the deletion of topics: node=" + caller.node().home(), () -> caller.node().partitionDirectories(prefix).stream()
-                .allMatch(directory -> directory.toString().endsWith("-delete")));
+        caller.call(new Request(
+                caller.node(),
+                5,
+                new DeleteTopicsRequestData().setTopicNames(names()).setTimeoutMs(TIMEOUT_MS)));
+        Steps.poll(
+                "the deletion of topics: node=" + caller.node().home(),
+                () -> caller.node().partitionDirectories(prefix).stream()
+                        .allMatch(directory -> directory.toString().endsWith("-delete")));
     }
 
     /** Waits until Metadata names a leader for every partition. */
     void awaitLeaders(Caller caller) throws Exception {
         await("leaders", name -> caller.tryCall(Request.metadata(caller.node(), List.of(name)))
-                .map(response -> ((MetadataResponseData) response).topics().stream()
-                        .allMatch(topic -> !topic.partitions().isEmpty() && topic.partitions().stream().allMatch(partition -> partition.leaderId() >= 0)))
+                .map(response -> ((MetadataResponseData) response)
+                        .topics().stream()
+                                .allMatch(topic -> !topic.partitions().isEmpty()
+                                        && topic.partitions().stream()
+                                                .allMatch(partition -> partition.leaderId() >= 0)))
                 .orElse(false));
     }
 
@@ -58,7 +69,8 @@ record ManyTopics(String prefix, int partitions) {
     void awaitLogs(Caller caller) throws Exception {
         Map<String, Integer> sizes = sizes();
         await("logs", name -> {
-            ListOffsetsRequestData body = new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID);
+            ListOffsetsRequestData body =
+                    new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID);
             body.topics().add(latestOffsets(name, sizes.get(name)));
             return caller.tryCall(new Request(caller.node(), 7, body)).isPresent();
         });
@@ -68,7 +80,9 @@ record ManyTopics(String prefix, int partitions) {
         return new ListOffsetsRequestData.ListOffsetsTopic()
                 .setName(topic)
                 .setPartitions(IntStream.range(0, size)
-                        .mapToObj(index -> new ListOffsetsRequestData.ListOffsetsPartition().setPartitionIndex(index).setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP))
+                        .mapToObj(index -> new ListOffsetsRequestData.ListOffsetsPartition()
+                                .setPartitionIndex(index)
+                                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP))
                         .toList());
     }
 

@@ -48,16 +48,23 @@ public final class NodeBenchmark {
             return true;
         }
         Map<String, Runs> loads = chosen(options);
-        List<Cluster> used = loads.values().stream().flatMap(runs -> Cluster.of(runs.shape(), options).stream()).distinct().toList();
+        List<Cluster> used = loads.values().stream()
+                .flatMap(runs -> Cluster.of(runs.shape(), options).stream())
+                .distinct()
+                .toList();
         for (Cluster cluster : used) {
             cluster.checkBeforeStart();
         }
-        List<Cluster> temporary = used.stream().filter(cluster -> !options.has("--keep") || cluster.shape() == Shape.FRESH_NODE).toList();
+        List<Cluster> temporary = used.stream()
+                .filter(cluster -> !options.has("--keep") || cluster.shape() == Shape.FRESH_NODE)
+                .toList();
         Command.stopAtExit(temporary);
         Files.createDirectories(options.path("--dir"));
         System.out.print(new Header(options).markdown(all));
         for (Map.Entry<String, Runs> load : loads.entrySet()) {
-            temporary.stream().filter(cluster -> cluster.shape() != load.getValue().shape()).forEach(Cluster::stop);
+            temporary.stream()
+                    .filter(cluster -> cluster.shape() != load.getValue().shape())
+                    .forEach(Cluster::stop);
             print(load.getKey(), load.getValue(), all);
         }
         Steps.progress(options.has("--keep") ? "done; warm nodes run until build/benchmarks/node --stop" : "done");
@@ -69,7 +76,8 @@ public final class NodeBenchmark {
         Machine before = Machine.read(all);
         String table = runs.run();
         System.out.print("\n## " + name + "\n\n" + table);
-        System.out.println("\nThe load took " + Math.round(Steps.secondsSince(before.nowNs())) + " s; " + Machine.read(all).disturbanceSince(before) + ".");
+        System.out.println("\nThe load took " + Math.round(Steps.secondsSince(before.nowNs())) + " s; "
+                + Machine.read(all).disturbanceSince(before) + ".");
     }
 
     /** The loads that have a chosen case, in their order. */

@@ -65,7 +65,8 @@ final class OpenLoop implements AutoCloseable {
         Histogram latencies = new Histogram(3);
         for (int answered = 0; answered < requests; ) {
             if (selector.select(Connections.SILENCE_LIMIT_MS) == 0) {
-                throw new IllegalStateException("no response: timeoutMs=" + Connections.SILENCE_LIMIT_MS + " " + lines.get(0).request);
+                throw new IllegalStateException(
+                        "no response: timeoutMs=" + Connections.SILENCE_LIMIT_MS + " " + lines.get(0).request);
             }
             for (SelectionKey key : selector.selectedKeys()) {
                 answered += read((Line) key.attachment(), schedule, latencies);
@@ -99,7 +100,8 @@ final class OpenLoop implements AutoCloseable {
         long nowNs = System.nanoTime();
         int before = line.responses;
         input.flip();
-        while (input.remaining() >= Integer.BYTES && input.remaining() >= Integer.BYTES + input.getInt(input.position())) {
+        while (input.remaining() >= Integer.BYTES
+                && input.remaining() >= Integer.BYTES + input.getInt(input.position())) {
             int length = input.getInt();
             int index = schedule.index(line.number, line.responses++);
             Errors error = line.check.check(input.slice(input.position(), length), index);

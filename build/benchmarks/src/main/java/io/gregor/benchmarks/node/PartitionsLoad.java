@@ -83,9 +83,12 @@ final class PartitionsLoad implements Load {
             cluster.node(1).shutDown();
             stoppedWithMany.add(cluster);
             double micros = sample.microsPerUnitWithoutCompilers();
-            sample = sample.with("the clean stop afterwards, s", Steps.secondsSince(startNs)).with("CPU for each, us", micros);
+            sample = sample.with("the clean stop afterwards, s", Steps.secondsSince(startNs))
+                    .with("CPU for each, us", micros);
             Double ofFew = microsOfFew.remove(cluster);
-            return ofFew == null ? sample : sample.with("growth of the CPU for each, from " + count(few), micros / ofFew, Goal.GROWTH);
+            return ofFew == null
+                    ? sample
+                    : sample.with("growth of the CPU for each, from " + count(few), micros / ofFew, Goal.GROWTH);
         } finally {
             cluster.node(1).kill();
         }

@@ -45,7 +45,8 @@ final class ReplicasLoad implements Load {
         long count = WarmUp.scaled(options, WARM_UP_REQUESTS);
         for (long sent = 0; sent < count; ) {
             Steps.progress(cluster.target() + ": warm-up with replicas, " + sent + "/" + count + " requests");
-            sent += (long) window(cluster, Request.SMALL_BATCH, WARM_UP_WINDOW, count - sent).work();
+            sent += (long) window(cluster, Request.SMALL_BATCH, WARM_UP_WINDOW, count - sent)
+                    .work();
         }
     }
 
@@ -70,7 +71,8 @@ final class ReplicasLoad implements Load {
 
     private Sample bulk(Cluster cluster) throws Exception {
         int batchBytes = BULK_BATCH.sizeInBytes();
-        Sample sample = window(cluster, BULK_BATCH, options.window().multipliedBy(2), options.windowBytes() / batchBytes);
+        Sample sample =
+                window(cluster, BULK_BATCH, options.window().multipliedBy(2), options.windowBytes() / batchBytes);
         WrittenPages.discard(cluster, TOPIC);
         return sample.with("CPU per GB, s", sample.microsPerUnit() * 1_000 / batchBytes, CPU_GOAL)
                 .with("the same without the JIT compilers", sample.microsPerUnitWithoutCompilers() * 1_000 / batchBytes)
@@ -84,14 +86,16 @@ final class ReplicasLoad implements Load {
             consumer.endOffsets(consumer.assignment()).forEach(consumer::seek);
             int recordsEach = batch.batches().iterator().next().countOrNull();
             produceAndConsume(() -> producers.run(time.dividedBy(20), maxRequests / 20), recordsEach, consumer);
-            sample = Sample.of(cluster, () -> produceAndConsume(() -> producers.run(time, maxRequests), recordsEach, consumer));
+            sample = Sample.of(
+                    cluster, () -> produceAndConsume(() -> producers.run(time, maxRequests), recordsEach, consumer));
         }
         cluster.checkInSync(TOPIC);
         return sample;
     }
 
     /** Produces on a second thread. Returns the number of requests when the consumer has all their records. */
-    private static long produceAndConsume(Callable<Histogram> produce, int recordsEach, KafkaConsumer<byte[], byte[]> consumer) throws Exception {
+    private static long produceAndConsume(
+            Callable<Histogram> produce, int recordsEach, KafkaConsumer<byte[], byte[]> consumer) throws Exception {
         FutureTask<Histogram> producing = new FutureTask<>(produce);
         new Thread(producing, "producers").start();
         long consumed = 0;

@@ -36,7 +36,9 @@ final class Runs {
     Runs(Load load, Options options) {
         this.load = load;
         this.options = options;
-        cases = load.cases().stream().filter(each -> options.wantsCase(each.name())).toList();
+        cases = load.cases().stream()
+                .filter(each -> options.wantsCase(each.name()))
+                .toList();
         clusters = Cluster.of(load.shape(), options);
         table = new Table(cases.stream().map(Load.Case::name).toList(), options.has("--baseline"));
     }
@@ -62,7 +64,8 @@ final class Runs {
             for (Load.Case each : cases) {
                 for (Cluster cluster : Steps.inTurn(clusters, run)) {
                     int index = run;
-                    take(each, cluster, "run " + (run + 1) + "/" + runs).ifPresent(sample -> keep(each, cluster, index, sample));
+                    take(each, cluster, "run " + (run + 1) + "/" + runs)
+                            .ifPresent(sample -> keep(each, cluster, index, sample));
                 }
             }
         }
@@ -125,8 +128,14 @@ final class Runs {
     private String compilerShares() {
         List<String> shares = new ArrayList<>();
         cpuTimes.forEach((target, times) -> {
-            double[] percents = times.stream().mapToDouble(CpuTime::compilerPercent).toArray();
-            shares.add(String.format(Locale.ROOT, "%s %.0f %% (at most %.0f %%)", target, Report.quantile(percents, 0.5), Report.quantile(percents, 1)));
+            double[] percents =
+                    times.stream().mapToDouble(CpuTime::compilerPercent).toArray();
+            shares.add(String.format(
+                    Locale.ROOT,
+                    "%s %.0f %% (at most %.0f %%)",
+                    target,
+                    Report.quantile(percents, 0.5),
+                    Report.quantile(percents, 1)));
         });
         return shares.isEmpty() ? "" : "\nThe JIT compilers' share of the CPU: " + String.join(", ", shares) + ".\n";
     }

@@ -45,7 +45,10 @@ final class SmallLoad implements Load {
         List<Case> cases = new ArrayList<>();
         for (SmallRequest kind : SmallRequest.values()) {
             for (int count : options.connections()) {
-                cases.add(new Case(kind + ", " + Report.count(count, "connection"), "request", cluster -> measure(cluster, kind, count)));
+                cases.add(new Case(
+                        kind + ", " + Report.count(count, "connection"),
+                        "request",
+                        cluster -> measure(cluster, kind, count)));
             }
         }
         return cases;
@@ -53,7 +56,8 @@ final class SmallLoad implements Load {
 
     private Sample measure(Cluster cluster, SmallRequest kind, int count) throws Exception {
         Sample sample = window(cluster, kind.requests(partitions.get(cluster)), count);
-        return sample.with("CPU per request, us", sample.microsPerUnit(), kind.cpuGoal).with("requests/s", sample.unitsPerSecond());
+        return sample.with("CPU per request, us", sample.microsPerUnit(), kind.cpuGoal)
+                .with("requests/s", sample.unitsPerSecond());
     }
 
     /** One window of a closed loop on new connections, after a lead-in. */
@@ -61,7 +65,8 @@ final class SmallLoad implements Load {
         Duration window = cluster.options().window();
         try (Connections connections = new Connections(requests, count)) {
             connections.run(window.dividedBy(20), Long.MAX_VALUE);
-            return Sample.of(cluster, () -> connections.run(window, Long.MAX_VALUE).getTotalCount());
+            return Sample.of(
+                    cluster, () -> connections.run(window, Long.MAX_VALUE).getTotalCount());
         }
     }
 }

@@ -57,7 +57,8 @@ final class StartLoad implements Load {
     private Sample measure(Cluster cluster) throws Exception {
         Request produce = Request.produce(partitions.get(cluster), Request.ACKS_ALL, Request.SMALL_BATCH);
         try {
-            return start(cluster.node(1), caller -> caller.await(produce), Goal.NONE, Goal.atMost(0.35), Goal.atMost(0.4));
+            return start(
+                    cluster.node(1), caller -> caller.await(produce), Goal.NONE, Goal.atMost(0.35), Goal.atMost(0.4));
         } finally {
             cluster.node(1).shutDown();
         }
@@ -81,6 +82,12 @@ final class StartLoad implements Load {
 
     private static double residentMb(Node node) throws IOException {
         String status = Files.readString(Path.of("/proc/" + node.pid(), "status"));
-        return Long.parseLong(RESIDENT.matcher(status).results().findFirst().orElseThrow().group(1)) * 1_024 / 1e6;
+        return Long.parseLong(RESIDENT.matcher(status)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1))
+                * 1_024
+                / 1e6;
     }
 }

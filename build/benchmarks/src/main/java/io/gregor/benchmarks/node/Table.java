@@ -45,7 +45,8 @@ final class Table {
     }
 
     void add(String name, Target target, int run, Sample.Figure figure) {
-        cases.get(name).byMetric()
+        cases.get(name)
+                .byMetric()
                 .computeIfAbsent(figure.metric(), metric -> new Row(figure.goal(), new ArrayList<>()))
                 .values()
                 .add(new Value(target, run, figure.amount()));
@@ -66,12 +67,17 @@ final class Table {
 
     String markdown() {
         StringBuilder text = new StringBuilder()
-                .append(line(List.of("case", "metric", "Gregor", "Kafka", "ratio", "min to max", "goal"), "baseline", "ratio to it", "min to max"))
+                .append(line(
+                        List.of("case", "metric", "Gregor", "Kafka", "ratio", "min to max", "goal"),
+                        "baseline",
+                        "ratio to it",
+                        "min to max"))
                 .append(line(List.of("---", "---", "---:", "---:", "---:", "---", "---"), "---:", "---:", "---"));
         cases.forEach((name, rows) -> {
             rows.byMetric().forEach((metric, row) -> text.append(compare(name, metric, row)));
-            rows.failures().forEach((target, reason) ->
-                    text.append(line(List.of(name, "**" + target + " failed:** " + reason, "", "", "", "", ""), "", "", "")));
+            rows.failures()
+                    .forEach((target, reason) -> text.append(line(
+                            List.of(name, "**" + target + " failed:** " + reason, "", "", "", "", ""), "", "", "")));
         });
         return text.toString();
     }
@@ -98,10 +104,12 @@ final class Table {
     private static String spread(String prefix, double[] values) {
         return values.length < 2
                 ? ""
-                : prefix + Report.figure(Report.quantile(values, 0)) + " to " + Report.figure(Report.quantile(values, 1));
+                : prefix + Report.figure(Report.quantile(values, 0)) + " to "
+                        + Report.figure(Report.quantile(values, 1));
     }
 
     private String line(List<String> cells, String... ofBaseline) {
-        return Report.line(Stream.concat(cells.stream(), hasBaseline ? Stream.of(ofBaseline) : Stream.empty()).toArray(String[]::new));
+        return Report.line(Stream.concat(cells.stream(), hasBaseline ? Stream.of(ofBaseline) : Stream.empty())
+                .toArray(String[]::new));
     }
 }

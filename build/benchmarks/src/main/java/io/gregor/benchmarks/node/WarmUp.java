@@ -41,7 +41,9 @@ final class WarmUp {
     void with(Cluster cluster, List<SmallRequest> kinds) throws Exception {
         List<Cluster.Partition> partitions = SmallRequest.topic(cluster);
         List<Long> pids = cluster.pids();
-        List<SmallRequest> cold = kinds.stream().filter(kind -> !done.contains(new Done(pids, kind))).toList();
+        List<SmallRequest> cold = kinds.stream()
+                .filter(kind -> !done.contains(new Done(pids, kind)))
+                .toList();
         long count = scaled(options, REQUESTS);
         for (long sent = 0; sent < count && !cold.isEmpty(); sent += REQUESTS_AT_A_TIME) {
             Steps.progress(cluster.target() + ": warm-up with " + cold + ", " + sent + "/" + count + " requests each");

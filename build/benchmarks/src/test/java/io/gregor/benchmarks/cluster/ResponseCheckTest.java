@@ -16,7 +16,8 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
 
 class ResponseCheckTest {
-    private static final Node NODE = new Node(Target.GREGOR, Shape.WARM_NODE, 1, new Options(ClusterBenchmark.SYNTAX, "--dir", "any"));
+    private static final Node NODE =
+            new Node(Target.GREGOR, Shape.WARM_NODE, 1, new Options(ClusterBenchmark.SYNTAX, "--dir", "any"));
     private static final Cluster.Partition PARTITION = new Cluster.Partition(new Uuid(1, 2), 0, NODE);
 
     private Request request = Request.produce(PARTITION, 1, Request.SMALL_BATCH);
@@ -31,7 +32,8 @@ class ResponseCheckTest {
 
     @Test
     void errorIsReturned() {
-        assertThat(check.check(produced(1, Errors.NOT_LEADER_OR_FOLLOWER, -1), 1)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(check.check(produced(1, Errors.NOT_LEADER_OR_FOLLOWER, -1), 1))
+                .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test
@@ -39,7 +41,8 @@ class ResponseCheckTest {
         fetching();
         assertThat(check.check(fetched(1, Request.SMALL_BATCH), 1)).isEqualTo(Errors.NONE);
 
-        assertThatThrownBy(() -> check.check(fetched(1, Request.SMALL_BATCH), 2)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> check.check(fetched(1, Request.SMALL_BATCH), 2))
+                .isInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -47,7 +50,8 @@ class ResponseCheckTest {
         fetching();
         assertThat(check.check(fetched(1, Request.SMALL_BATCH), 1)).isEqualTo(Errors.NONE);
 
-        assertThatThrownBy(() -> check.check(fetched(2, MemoryRecords.EMPTY), 2)).hasMessageStartingWith("wrong response");
+        assertThatThrownBy(() -> check.check(fetched(2, MemoryRecords.EMPTY), 2))
+                .hasMessageStartingWith("wrong response");
     }
 
     private void fetching() {
@@ -57,8 +61,13 @@ class ResponseCheckTest {
 
     private ByteBuffer produced(int correlationId, Errors error, long offset) {
         ProduceResponseData body = new ProduceResponseData();
-        var result = new ProduceResponseData.PartitionProduceResponse().setErrorCode(error.code()).setBaseOffset(offset);
-        body.responses().add(new ProduceResponseData.TopicProduceResponse().setTopicId(PARTITION.topicId()).setPartitionResponses(List.of(result)));
+        var result = new ProduceResponseData.PartitionProduceResponse()
+                .setErrorCode(error.code())
+                .setBaseOffset(offset);
+        body.responses()
+                .add(new ProduceResponseData.TopicProduceResponse()
+                        .setTopicId(PARTITION.topicId())
+                        .setPartitionResponses(List.of(result)));
         return bytes(correlationId, body);
     }
 
@@ -71,6 +80,10 @@ class ResponseCheckTest {
 
     private ByteBuffer bytes(int correlationId, ApiMessage body) {
         short version = (short) request.version();
-        return RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(correlationId), request.api().responseHeaderVersion(version), body, version);
+        return RequestUtils.serialize(
+                new ResponseHeaderData().setCorrelationId(correlationId),
+                request.api().responseHeaderVersion(version),
+                body,
+                version);
     }
 }

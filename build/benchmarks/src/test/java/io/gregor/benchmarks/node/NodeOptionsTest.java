@@ -17,7 +17,8 @@ class NodeOptionsTest {
 
     @Test
     void casesChooseTheirLoads() {
-        assertThat(NodeBenchmark.chosen(node("--cases", "tls,RESTART")).keySet()).containsExactly("produce", "fetch", "partitions");
+        assertThat(NodeBenchmark.chosen(node("--cases", "tls,RESTART")).keySet())
+                .containsExactly("produce", "fetch", "partitions");
     }
 
     @Test

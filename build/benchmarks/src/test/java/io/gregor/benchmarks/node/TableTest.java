@@ -63,7 +63,8 @@ class TableTest {
         add(Target.GREGOR, Goal.NONE, 1);
         table.fail("bulk", Target.KAFKA, "a node\nhas | ended");
 
-        assertThat(table.markdown()).contains("| small | CPU | 1.00 |", "| bulk | **kafka failed:** a node has ended |");
+        assertThat(table.markdown())
+                .contains("| small | CPU | 1.00 |", "| bulk | **kafka failed:** a node has ended |");
         assertThat(table.hasFailed("bulk", Target.GREGOR)).isFalse();
         assertThat(table.isComplete()).isFalse();
     }
