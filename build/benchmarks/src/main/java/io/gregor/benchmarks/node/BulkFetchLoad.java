@@ -55,6 +55,11 @@ final class BulkFetchLoad implements Load {
     }
 
     @Override
+    public boolean isSteady() {
+        return true;
+    }
+
+    @Override
     public List<Case> cases() {
         return List.of(
                 new Case("consumer", "MB", cluster -> consume(cluster, false)),

@@ -43,6 +43,11 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
     }
 
     @Override
+    public boolean isSteady() {
+        return true;
+    }
+
+    @Override
     public List<Case> cases() {
         return Stream.of(
                         new Variant("1 KB records in 16 KB batches", 1_024, 16, "none", false),

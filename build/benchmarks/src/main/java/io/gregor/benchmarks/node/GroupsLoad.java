@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 
-/** Consumer groups that join and commit: ten times a tenth of them, then all at once. Owned by the main thread. */
+/** Consumer groups that join and commit: all at once, and ten times a tenth of them. Owned by the main thread. */
 record GroupsLoad(Options options) implements Load {
     private static final String TOPIC = "grouped";
     private static final int FACTOR = 10;
@@ -31,7 +31,7 @@ record GroupsLoad(Options options) implements Load {
 
     @Override
     public int maxWarmUps() {
-        return 2;
+        return 4;
     }
 
     @Override
@@ -42,15 +42,23 @@ record GroupsLoad(Options options) implements Load {
     private Sample measure(Cluster cluster) throws Exception {
         int many = options.number("--groups");
         int few = many / FACTOR;
-        double fewMicros = 0;
-        for (int round = 0; round < FACTOR; round++) {
-            fewMicros += joinAndCommit(cluster, few).microsPerUnitWithoutCompilers() / FACTOR;
-        }
+        // Half of the small rounds come before the large one and half after it, so that a drift is no growth.
+        double beforeMicros = microsForEach(cluster, few);
         Sample sample = joinAndCommit(cluster, many);
+        double fewMicros = (beforeMicros + microsForEach(cluster, few)) / 2;
         double manyMicros = sample.microsPerUnitWithoutCompilers();
         return sample.with("CPU for each of " + Report.count(few, "group") + ", us", fewMicros)
                 .with("CPU for each of " + Report.count(many, "group") + ", us", manyMicros)
                 .with("growth of the CPU for each", manyMicros / fewMicros, Goal.GROWTH);
+    }
+
+    private static double microsForEach(Cluster cluster, int count) throws Exception {
+        int rounds = FACTOR / 2;
+        double micros = 0;
+        for (int round = 0; round < rounds; round++) {
+            micros += joinAndCommit(cluster, count).microsPerUnitWithoutCompilers();
+        }
+        return micros / rounds;
     }
 
     /** Deletes the groups afterwards, outside the measured time. */

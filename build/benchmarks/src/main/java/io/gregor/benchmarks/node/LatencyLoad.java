@@ -59,6 +59,11 @@ final class LatencyLoad implements Load {
     }
 
     @Override
+    public boolean isSteady() {
+        return true;
+    }
+
+    @Override
     public List<Case> cases() {
         return List.of(new Case(
                 SmallRequest.PRODUCE + (options.has("--rate") ? " at a fixed rate" : " at 70 % load"),

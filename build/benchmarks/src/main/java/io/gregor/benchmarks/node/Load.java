@@ -23,6 +23,11 @@ interface Load {
 
     List<Case> cases();
 
-    /** How often a case may be run and discarded while the node's JIT compilers are busy with it. */
+    /** How often the cases may be run and discarded while the node's JIT compilers are busy with them. */
     int maxWarmUps();
+
+    /** Whether the compilers come to rest in the warm-up, so that a window in which they are busy is worth repeating. */
+    default boolean isSteady() {
+        return false;
+    }
 }

@@ -24,6 +24,7 @@ final class ReplicasLoad implements Load {
     private static final int BULK_RECORDS = 128;
     private static final MemoryRecords BULK_BATCH = Request.batch(BULK_RECORDS, 1_000);
     private static final int WARM_UP_REQUESTS = 100_000;
+    private static final int MAX_WARM_UP_SECONDS = 90;
     private static final Duration WARM_UP_WINDOW = Duration.ofSeconds(5);
     private static final Goal CPU_GOAL = Goal.atMost(0.6);
 
@@ -43,7 +44,9 @@ final class ReplicasLoad implements Load {
     public void prepare(Cluster cluster) throws Exception {
         partitions.put(cluster, cluster.topic(TOPIC, PARTITIONS));
         long count = WarmUp.scaled(options, WARM_UP_REQUESTS);
-        for (long sent = 0; sent < count; ) {
+        long maxSeconds = WarmUp.scaled(options, MAX_WARM_UP_SECONDS);
+        long startNs = System.nanoTime();
+        for (long sent = 0; sent < count && Steps.secondsSince(startNs) < maxSeconds; ) {
             Steps.progress(cluster.target() + ": warm-up with replicas, " + sent + "/" + count + " requests");
             sent += (long) window(cluster, Request.SMALL_BATCH, WARM_UP_WINDOW, count - sent)
                     .work();

@@ -11,11 +11,13 @@ import io.gregor.benchmarks.cluster.Target;
 import io.gregor.benchmarks.cluster.ThreadProfile;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +25,8 @@ import java.util.stream.Collectors;
  * there again. Owned by the main thread.
  */
 final class Runs {
-    private static final double WARM_COMPILER_PERCENT = 5;
+    private static final double WARM_COMPILER_PERCENT = 10;
+    private static final int MAX_REPEATS = 2;
 
     private final Load load;
     private final Options options;
@@ -58,13 +61,13 @@ final class Runs {
     /** Runs all cases, and returns their table with the share of the JIT compilers and, if wanted, the threads. */
     String run() {
         clusters.forEach(this::prepare);
-        cases.forEach(this::warmUp);
+        warmUp();
         int runs = options.number("--runs");
         for (int run = 0; run < runs; run++) {
             for (Load.Case each : cases) {
                 for (Cluster cluster : Steps.inTurn(clusters, run)) {
                     int index = run;
-                    take(each, cluster, "run " + (run + 1) + "/" + runs)
+                    takeSteady(each, cluster, "run " + (run + 1) + "/" + runs)
                             .ifPresent(sample -> keep(each, cluster, index, sample));
                 }
             }
@@ -83,13 +86,33 @@ final class Runs {
         }
     }
 
-    private void warmUp(Load.Case each) {
+    /** Goes through all cases in each round, because one case can throw away the code that was compiled for another. */
+    private void warmUp() {
         List<Cluster> cold = new ArrayList<>(clusters);
         for (long left = WarmUp.scaled(options, load.maxWarmUps()); left > 0; left--) {
-            cold.removeIf(cluster -> take(each, cluster, "warm-up")
-                    .map(sample -> sample.cpu().compilerPercent() < WARM_COMPILER_PERCENT)
-                    .orElse(true));
+            Set<Cluster> compiling = new HashSet<>();
+            for (Load.Case each : cases) {
+                for (Cluster cluster : cold) {
+                    if (take(each, cluster, "warm-up").filter(Runs::isCompiling).isPresent()) {
+                        compiling.add(cluster);
+                    }
+                }
+            }
+            cold.retainAll(compiling);
         }
+    }
+
+    private Optional<Sample> takeSteady(Load.Case each, Cluster cluster, String round) {
+        Optional<Sample> sample = take(each, cluster, round);
+        int repeats = load.isSteady() && options.number("--warmup-percent") > 0 ? MAX_REPEATS : 0;
+        for (; repeats > 0 && sample.filter(Runs::isCompiling).isPresent(); repeats--) {
+            sample = take(each, cluster, round + " again");
+        }
+        return sample;
+    }
+
+    private static boolean isCompiling(Sample sample) {
+        return sample.cpu().compilerPercent() > WARM_COMPILER_PERCENT;
     }
 
     private Optional<Sample> take(Load.Case each, Cluster cluster, String round) {

@@ -41,6 +41,11 @@ final class SmallLoad implements Load {
     }
 
     @Override
+    public boolean isSteady() {
+        return true;
+    }
+
+    @Override
     public List<Case> cases() {
         List<Case> cases = new ArrayList<>();
         for (SmallRequest kind : SmallRequest.values()) {
