@@ -291,11 +291,7 @@ final class LeadershipChanges implements AutoCloseable {
                 broker.purgatories().leadershipLost(partition.key());
             }
         }
-        for (String topic : topics) {
-            if (!partitions.hasTopic(topic, false)) {
-                broker.logs().topicStats().removeMetrics(topic);
-            }
-        }
+        partitions.absent(topics, false).forEach(broker.logs().topicStats()::removeMetrics);
         deleteLogs(deleted);
         if (remote != null) {
             remote.stop(tiered);
@@ -344,11 +340,7 @@ final class LeadershipChanges implements AutoCloseable {
     private void forgetLeaderMetrics(Set<TopicPartition> followed) {
         Set<String> topics = new HashSet<>();
         followed.forEach(partition -> topics.add(partition.topic()));
-        for (String topic : topics) {
-            if (!partitions.hasTopic(topic, true)) {
-                broker.logs().topicStats().removeOldLeaderMetrics(topic);
-            }
-        }
+        partitions.absent(topics, true).forEach(broker.logs().topicStats()::removeOldLeaderMetrics);
     }
 
     /** Takes the partitions in a directory that has failed offline. */

@@ -1,6 +1,9 @@
 package io.gregor.replication.internal.partition;
 
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -82,14 +85,16 @@ public final class Partitions {
         return (int) partitions.values().stream().filter(Partition::hasFailed).count();
     }
 
-    /** Whether this broker has a partition of the topic or, with {@code onlyLed}, leads one. */
-    public boolean hasTopic(String topic, boolean onlyLed) {
-        for (Partition partition : partitions.values()) {
-            if (partition.topicPartition().topic().equals(topic)
-                    && (!onlyLed || partition.leadership().isLocal())) {
-                return true;
+    /** Those of the topics of which this broker has no partition or, with {@code onlyLed}, leads none. */
+    public Set<String> absent(Set<String> topics, boolean onlyLed) {
+        Set<String> absent = new HashSet<>(topics);
+        Iterator<Partition> all = partitions.values().iterator();
+        while (!absent.isEmpty() && all.hasNext()) {
+            Partition partition = all.next();
+            if (!onlyLed || partition.leadership().isLocal()) {
+                absent.remove(partition.topicPartition().topic());
             }
         }
-        return false;
+        return absent;
     }
 }
