@@ -18,8 +18,8 @@ import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Test;
 
 class FollowerLogModelTest {
-    private final ModelCheck check =
-            new ModelCheck().ignore("InSyncReplicas|PartitionListeners|ManualTime|MemoryRecords", ".*");
+    private final ModelCheck check = new ModelCheck()
+            .ignore("InSyncReplicas|EpochCheckpoint|IndexPages|PartitionListeners|ManualTime|MemoryRecords", ".*");
 
     /** Broker 1 follows broker 2, and its fetcher appends a response while the permission ends. */
     public abstract static class Race {

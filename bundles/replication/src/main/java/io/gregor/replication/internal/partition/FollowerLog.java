@@ -153,6 +153,9 @@ public final class FollowerLog {
                 throw new IllegalStateException(
                         "fetched offset=" + offset + ", but the log ends at " + log.logEndOffset());
             }
+            if (records.sizeInBytes() > 0) {
+                partition.beforeAppend(log);
+            }
             if (records.sizeInBytes() > log.config().segmentSize()) {
                 appendBatchByBatch(log, records);
             } else if (records.sizeInBytes() > 0) {

@@ -37,6 +37,8 @@ public final class Partition implements TopicPartitionLog {
     private final InSyncReplicas replicas;
     private final PartitionListeners listeners;
     private final UnknownProducers unknownProducers;
+    private final EpochCheckpoint epochCheckpoint = new EpochCheckpoint();
+    private final IndexPages indexPages = new IndexPages();
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
     /** Guarded by the read-write lock. */
@@ -86,6 +88,11 @@ public final class Partition implements TopicPartitionLog {
 
     UnknownProducers unknownProducers() {
         return unknownProducers;
+    }
+
+    void beforeAppend(UnifiedLog target) {
+        epochCheckpoint.beforeAppend(target);
+        indexPages.beforeAppend(target);
     }
 
     public Leadership leadership() {
@@ -204,7 +211,7 @@ public final class Partition implements TopicPartitionLog {
             long epochStart = leadership.epochStartOffset();
             if (registration.leaderEpoch > leadership.leaderEpoch()) {
                 epochStart = leaderLog.logEndOffset();
-                leaderLog.assignEpochStartOffset(registration.leaderEpoch, epochStart);
+                epochCheckpoint.startEpoch(leaderLog, registration.leaderEpoch);
                 replicas.startEpoch(broker.time().milliseconds(), epochStart, isNewLeader);
                 logLeader(registration, epochStart, leaderLog);
             }
@@ -289,6 +296,7 @@ public final class Partition implements TopicPartitionLog {
         if (existing == null) {
             existing = new PartitionLogOpener(broker, topicPartition, topicId)
                     .open(isNew, checkpoints, directory, listeners);
+            indexPages.logOpened();
             log = existing;
         }
         return existing;

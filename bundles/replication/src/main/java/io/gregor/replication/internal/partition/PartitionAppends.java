@@ -57,6 +57,7 @@ public final class PartitionAppends {
             if (requiredAcks == ACKS_ALL) {
                 requireEnoughInSync(partition, log);
             }
+            partition.beforeAppend(log);
             LogAppendInfo appended =
                     log.appendAsLeader(records, leadership.leaderEpoch(), origin, local, guard, transactionVersion);
             if (first != null && isNewProducer) {
