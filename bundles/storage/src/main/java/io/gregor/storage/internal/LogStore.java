@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
@@ -99,6 +100,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
                 offline.add(directory);
             }
         }
+        LogCounts counts = new LogCounts();
         return new LogManager(
                 List.<File>copyOf(directories),
                 offline,
@@ -121,7 +123,38 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
                 remoteStorage,
                 values.logInitialTaskDelayMs(),
                 (config, dirs, logs, failureChannel, clock) ->
-                        new DormantLogCleaner(config, dirs, logs, failureChannel, clock, scheduler, this::moving));
+                        new DormantLogCleaner(config, dirs, logs, failureChannel, clock, scheduler, this::moving)) {
+            @Override
+            public List<File> nextLogDirs() {
+                return counts.emptiestFirst(this);
+            }
+
+            @Override
+            public File createLogDirectory(File directory, String name) {
+                File created = super.createLogDirectory(directory, name);
+                counts.added(directory);
+                return created;
+            }
+
+            @Override
+            public Optional<UnifiedLog> asyncDelete(
+                    TopicPartition partition, boolean isFuture, boolean checkpoint, boolean isStray) {
+                try {
+                    return super.asyncDelete(partition, isFuture, checkpoint, isStray);
+                } finally {
+                    counts.forget();
+                }
+            }
+
+            @Override
+            public void replaceCurrentWithFutureLog(TopicPartition partition) throws IOException {
+                try {
+                    super.replaceCurrentWithFutureLog(partition);
+                } finally {
+                    counts.forget();
+                }
+            }
+        };
     }
 
     /** Returns the partitions that were loaded with a future log in another directory. */
