@@ -65,6 +65,7 @@ public final class Main {
             ProcessOwner.tell(reason);
             failure.write(reason);
         };
+        LazyMBeans.install();
         NodeRun node = NodeRun.of(
                 arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "gregor-stop"));
