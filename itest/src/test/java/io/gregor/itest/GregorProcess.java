@@ -41,7 +41,7 @@ public final class GregorProcess implements AutoCloseable {
     /** The assembled distribution. */
     public static final Path DISTRIBUTION = Path.of(System.getProperty("gregor.dist", "../launcher/target/gregor"));
 
-    private static final String JVM_OPTION = "-D";
+    private static final String JVM_OPTION = "-";
 
     /** A test's node lives for seconds, so it does without the optimising compiler, G1 and bytecode verification. */
     public static final String SHORT_LIVED_JVM = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"
@@ -89,8 +89,8 @@ public final class GregorProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a combined node and waits until it responds. Each override is {@code key=value}, or {@code -Dname=value}
-     * for the node's JVM.
+     * Starts a combined node and waits until it responds. Each override is {@code key=value}, or an option such as
+     * {@code -Dname=value} for the node's JVM.
      */
     public static GregorProcess start(Path home, String... overrides) {
         return launch(home, overrides).awaitReady();

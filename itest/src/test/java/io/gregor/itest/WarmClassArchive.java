@@ -47,7 +47,8 @@ public final class WarmClassArchive {
     }
 
     private static void runNode(Path home) throws Exception {
-        try (SecuredNode node = SecuredNode.startWithAuthorizer(home)) {
+        // A node that does not verify classes writes no archive.
+        try (SecuredNode node = SecuredNode.startWithAuthorizer(home, "-XX:+BytecodeVerificationRemote")) {
             writeAndRead(node.addScramUsers().clients(SecurityProtocol.SASL_SSL, "SCRAM-SHA-256", "admin"));
             List.of("config:set num.io.threads=4", "change:list", "connection:list")
                     .forEach(node.process()::shell);
