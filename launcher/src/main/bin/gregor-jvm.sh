@@ -37,6 +37,12 @@ lib_path() {
   echo "$path"
 }
 
+# The node also has the engine there, because the archive serves the class path best.
+node_path() {
+  printf %s "$(lib_path)"
+  printf ':%s' "$dist"/bundles/10/engine-*.jar
+}
+
 # Java decodes paths and arguments by the locale, and as ASCII if a part of the locale is not installed.
 use_utf8() {
   if ! command -v locale >/dev/null; then
@@ -73,6 +79,7 @@ node_options() {
   ((java_version >= 25)) || is_given '-XX:PerfDataSampling' || options+=(-XX:PerfDataSamplingInterval=1000)
   ((java_version < 24)) || options+=(--sun-misc-unsafe-memory-access=allow)
   ((java_version < 22)) || options+=(--enable-native-access=ALL-UNNAMED)
+  is_given '-XX:CompileCommand' || options+=("-XX:CompileCommandFile=$dist/lib/compile-commands.txt")
   use_class_archive
   open_jmx_port
   report_unused_variables
@@ -107,9 +114,14 @@ use_class_archive() {
   archive=$dist/lib/classes-${print%% *}.jsa
   if [[ -r $archive ]]; then
     options+=("-XX:SharedArchiveFile=$archive" -Xshare:auto '-Xlog:cds*=off')
-  elif [[ -w $dist/lib ]]; then
+  elif [[ -w $dist/lib ]] && verifies_classes; then
     options+=(-XX:+RecordDynamicDumpInfo '-Xlog:cds*=off' "-Dgregor.class.archive=$archive")
   fi
+}
+
+# An archive of unverified classes would be nearly useless to every later JVM that verifies.
+verifies_classes() {
+  ! is_given '-noverify|-XX:-BytecodeVerificationRemote' || is_given '-XX:[+]BytecodeVerificationRemote'
 }
 
 # A JMX client can run code in the node. So the port is local unless the operator configures the access to it, and then

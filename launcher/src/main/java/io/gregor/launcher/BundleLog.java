@@ -71,13 +71,12 @@ final class BundleLog implements LogService {
     private @Nullable Object invoke(
             org.slf4j.Logger target, Method method, Object[] arguments, @Nullable Bundle bundle) {
         String name = method.getName();
-        if (name.equals("isErrorEnabled")) {
-            return true; // a failed component must be seen even if its logger is off
-        }
-        if (name.startsWith("is")) {
-            return target.isEnabledForLevel(level(name.substring(2, name.length() - "Enabled".length())));
-        }
         return switch (name) {
+            case "isErrorEnabled" -> true; // a failed component must be seen even if its logger is off
+            case "isWarnEnabled" -> target.isWarnEnabled();
+            case "isInfoEnabled" -> target.isInfoEnabled();
+            case "isDebugEnabled" -> target.isDebugEnabled();
+            case "isTraceEnabled" -> target.isTraceEnabled();
             case "getName", "toString" -> target.getName();
             case "hashCode" -> target.hashCode();
             case "equals" -> false;

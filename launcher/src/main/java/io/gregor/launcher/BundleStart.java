@@ -12,6 +12,7 @@ import org.osgi.framework.hooks.bundle.EventHook;
 import org.osgi.framework.hooks.service.EventListenerHook;
 import org.osgi.framework.launch.Framework;
 import org.osgi.framework.startlevel.BundleStartLevel;
+import org.osgi.framework.wiring.FrameworkWiring;
 import org.osgi.service.log.LogService;
 import org.osgi.service.log.LoggerFactory;
 import org.slf4j.Logger;
@@ -44,6 +45,9 @@ final class BundleStart {
             for (PlacedBundle bundle : bundles) {
                 install(context, bundle);
             }
+            // Together, because each run of the resolver reads the engine's exports anew. A bundle that cannot be
+            // resolved is reported when it starts.
+            framework.adapt(FrameworkWiring.class).resolveBundles(null);
             framework.start();
         } catch (BundleException fault) {
             throw new StartRefusedException("the framework cannot start: " + StartFaults.reason(fault), fault);

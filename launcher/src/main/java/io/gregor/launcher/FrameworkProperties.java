@@ -39,6 +39,7 @@ final class FrameworkProperties {
         properties.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
         properties.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, String.join(",", classPathPackages()));
         properties.put("ds.lock.timeout.milliseconds", SLOWEST_ACTIVATION_MS);
+        properties.put("felix.resolver.parallelism", "1");
         watchDeploy(properties, arguments.home());
         properties.put("felix.log.level", "2");
         properties.put("felix.log.logger", new FrameworkLog());

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.felix.framework.FrameworkFactory;
+import org.apache.felix.framework.Felix;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
@@ -51,8 +51,9 @@ final class NodeRun {
                 ProcessHandle.current().pid(),
                 Runtime.version());
         List<PlacedBundle> bundles = PlacedBundle.in(distribution.resolve("bundles"));
-        Framework framework = new FrameworkFactory()
-                .newFramework(FrameworkProperties.of(arguments, distribution, owner.hasConsole()));
+        Framework framework = new Felix(
+                FrameworkProperties.of(arguments, distribution, owner.hasConsole()),
+                new ClassPathBundle.Connector(bundles));
         return new NodeRun(bundles, framework, new FrameworkShutdown(framework, lock, owner.stopLimit()), owner);
     }
 

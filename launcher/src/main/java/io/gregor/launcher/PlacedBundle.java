@@ -1,5 +1,6 @@
 package io.gregor.launcher;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,13 @@ record PlacedBundle(Path jar, int startLevel) {
 
     /** The framework reads the jar where it is, without a copy. */
     String location() {
-        return "reference:" + jar.toUri();
+        return (isOnClassPath() ? "classpath:" : "reference:") + jar.toUri();
+    }
+
+    /** Whether it runs as a {@link ClassPathBundle}. */
+    boolean isOnClassPath() {
+        return List.of(System.getProperty("java.class.path", "").split(File.pathSeparator))
+                .contains(jar.toString());
     }
 
     private static int startLevel(Path folder) {

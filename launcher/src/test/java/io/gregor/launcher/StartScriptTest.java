@@ -41,7 +41,7 @@ class StartScriptTest {
     }
 
     @Test
-    void recordsClassesAndLeavesTheCompilerAloneByDefault() throws Exception {
+    void recordsClassesAndKeepsTheCompilersThresholdsByDefault() throws Exception {
         assertThat(run("gregor start"))
                 .contains(RECORDING, "-Xmx1g", "-XX:+UseG1GC")
                 .noneMatch(line -> line.contains("Tier") || line.startsWith(JMX) || line.startsWith("gregor:"));
@@ -63,6 +63,45 @@ class StartScriptTest {
             })
     void recordsNoClassesWhereThatEndsTheJvm(String setup) throws Exception {
         assertThat(run(setup + " gregor start")).contains("status=0").doesNotContain(RECORDING);
+    }
+
+    @Test
+    void recordsOnlyVerifiedClasses() throws Exception {
+        String off = "-XX:-BytecodeVerificationRemote";
+
+        assertThat(run("GREGOR_OPTS=" + off + " gregor start"))
+                .contains("status=0")
+                .doesNotContain(RECORDING);
+        assertThat(run("KAFKA_OPTS=" + off + " GREGOR_OPTS=-XX:+BytecodeVerificationRemote gregor start"))
+                .contains(RECORDING);
+    }
+
+    @Test
+    void ofTheBundlesOnlyTheEngineIsOnTheClassPath() throws Exception {
+        write("my dist/bundles/10/engine-1.jar", "");
+
+        assertThat(run("gregor start"))
+                .containsSequence("-cp", root + "/my dist/lib/a.jar:" + root + "/my dist/bundles/10/engine-1.jar");
+    }
+
+    @Test
+    void theOperatorsCompileCommandsReplaceTheDefaults() throws Exception {
+        String option = "-XX:CompileCommandFile=" + root + "/my dist/lib/compile-commands.txt";
+
+        assertThat(run("gregor start")).contains(option);
+        assertThat(run("JAVA_TOOL_OPTIONS=-XX:CompileCommandFile=mine gregor start"))
+                .contains("status=0")
+                .doesNotContain(option);
+    }
+
+    /** The JVM prints a command that it cannot parse, and goes on without it. */
+    @Test
+    void theJvmAcceptsTheCompileCommands() throws Exception {
+        Path commands = Path.of("src/main/jvm/compile-commands.txt").toRealPath();
+
+        assertThat(run("'%s/bin/java' '-XX:CompileCommandFile=%s' -version 2>/dev/null"
+                        .formatted(System.getProperty("java.home"), commands)))
+                .containsExactly("status=0");
     }
 
     @ParameterizedTest
