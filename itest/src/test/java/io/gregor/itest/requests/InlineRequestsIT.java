@@ -1,6 +1,5 @@
 package io.gregor.itest.requests;
 
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -60,8 +60,10 @@ class InlineRequestsIT {
             long inline = handlerBytes(jmx, client, "plain", Compression.NONE);
 
             assertThat(handlerBytes(jmx, client, "synced", Compression.NONE)).isGreaterThan(2 * inline);
-            assertThat(handlerBytes(jmx, client, "recompressed", Compression.NONE)).isGreaterThan(2 * inline);
-            assertThat(handlerBytes(jmx, client, "plain", Compression.lz4().build())).isGreaterThan(2 * inline);
+            assertThat(handlerBytes(jmx, client, "recompressed", Compression.NONE))
+                    .isGreaterThan(2 * inline);
+            assertThat(handlerBytes(jmx, client, "plain", Compression.lz4().build()))
+                    .isGreaterThan(2 * inline);
             setLimit(0);
             assertThat(handlerBytes(jmx, client, "plain", Compression.NONE)).isGreaterThan(2 * inline);
         }
@@ -83,7 +85,9 @@ class InlineRequestsIT {
                     (id % 2 == 0 ? first : second).send(produce("large", compression, record), id);
                 }
                 for (int id = 0; id < 4; id++) {
-                    assertThat((id % 2 == 0 ? first : second).receive(ApiKeys.PRODUCE, VERSION, id).errorCounts())
+                    assertThat((id % 2 == 0 ? first : second)
+                                    .receive(ApiKeys.PRODUCE, VERSION, id)
+                                    .errorCounts())
                             .containsOnlyKeys(Errors.NONE);
                 }
             }
@@ -111,12 +115,13 @@ class InlineRequestsIT {
     }
 
     private static ProduceRequest produce(String topic, Compression compression, SimpleRecord... records) {
-        ProduceRequestData produce = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(30_000);
+        ProduceRequestData produce =
+                new ProduceRequestData().setAcks((short) -1).setTimeoutMs(30_000);
         produce.topicData()
                 .add(new TopicProduceData()
                         .setName(topic)
-                        .setPartitionData(List.of(
-                                new PartitionProduceData().setRecords(MemoryRecords.withRecords(compression, records)))));
+                        .setPartitionData(List.of(new PartitionProduceData()
+                                .setRecords(MemoryRecords.withRecords(compression, records)))));
         return new ProduceRequest(produce, VERSION);
     }
 }

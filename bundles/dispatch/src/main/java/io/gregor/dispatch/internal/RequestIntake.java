@@ -1,7 +1,5 @@
 package io.gregor.dispatch.internal;
 
-import org.jspecify.annotations.Nullable;
-import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.dispatch.internal.handler.ApiTable;
 import io.gregor.dispatch.internal.handler.HandlerRegistry;
 import io.gregor.dispatch.internal.handler.ServedApi;
@@ -10,6 +8,7 @@ import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.ParsedFrame;
 import io.gregor.dispatch.internal.request.RequestTrace;
 import io.gregor.dispatch.internal.thread.RequestChannel;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.request.Connection;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.request.FrameResult;
@@ -24,6 +23,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

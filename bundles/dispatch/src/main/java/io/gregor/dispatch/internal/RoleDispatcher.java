@@ -1,7 +1,5 @@
 package io.gregor.dispatch.internal;
 
-import org.apache.kafka.server.common.RequestLocal;
-import java.util.Objects;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.dispatch.internal.filter.FilterChain;
@@ -22,12 +20,14 @@ import io.gregor.dispatch.internal.request.ResponseFilters;
 import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.RequestRouter;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.server.common.RequestLocal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

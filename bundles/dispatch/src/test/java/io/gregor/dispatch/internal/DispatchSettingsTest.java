@@ -1,10 +1,10 @@
 package io.gregor.dispatch.internal;
 
-import io.gregor.dispatch.internal.request.QuotaMeter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.dispatch.internal.handler.HandlerServices;
+import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.thread.HandlerPool;
 import io.gregor.dispatch.internal.thread.IdleTime;
 import io.gregor.dispatch.internal.thread.RequestChannel;

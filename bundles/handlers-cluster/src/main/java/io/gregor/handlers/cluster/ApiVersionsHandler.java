@@ -1,6 +1,5 @@
 package io.gregor.handlers.cluster;
 
-import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -8,6 +7,7 @@ import io.gregor.handlers.cluster.internal.ApiVersionsResponseCache;
 import io.gregor.handlers.cluster.internal.WithoutTelemetry;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.dispatch.ApiVersionsResponses;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.dispatch.ServedApis;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;

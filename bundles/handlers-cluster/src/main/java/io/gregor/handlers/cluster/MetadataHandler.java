@@ -1,6 +1,5 @@
 package io.gregor.handlers.cluster;
 
-import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -9,6 +8,7 @@ import io.gregor.handlers.cluster.internal.MetadataResponseBuilder;
 import io.gregor.handlers.cluster.internal.MetadataResponseCache;
 import io.gregor.internal.broker.AutoTopicCreation;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;

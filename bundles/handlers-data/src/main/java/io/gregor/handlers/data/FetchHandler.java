@@ -1,7 +1,5 @@
 package io.gregor.handlers.data;
 
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -9,6 +7,7 @@ import io.gregor.handlers.data.internal.ByteQuotas;
 import io.gregor.handlers.data.internal.FetchResponseBuilder;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
@@ -26,6 +25,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.replica.ClientMetadata;

@@ -1,16 +1,16 @@
 package io.gregor.handlers.data;
 
-import io.gregor.handlers.data.internal.PlainAppends;
-import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.data.internal.BatchHeaders;
 import io.gregor.handlers.data.internal.ByteQuotas;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
+import io.gregor.handlers.data.internal.PlainAppends;
 import io.gregor.handlers.data.internal.ProduceResponseBuilder;
 import io.gregor.handlers.data.internal.TransactionalBatches;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.quota.ClientQuotas;

@@ -1,6 +1,5 @@
 package io.gregor.share.internal;
 
-import java.util.concurrent.RejectedExecutionException;
 import com.yammer.metrics.core.Meter;
 import io.gregor.internal.replication.TicklessTimer;
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.gregor.share.internal;
 
-import java.util.concurrent.Executor;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.kafka.server.purgatory.DelayedOperationKey;

@@ -1,9 +1,9 @@
 package io.gregor.dispatch.internal.authorization;
 
-import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Plugin;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.AuthHelper;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.config.ServerConfigs;

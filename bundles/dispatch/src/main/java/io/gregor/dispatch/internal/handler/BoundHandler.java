@@ -1,8 +1,8 @@
 package io.gregor.dispatch.internal.handler;
 
-import io.gregor.internal.dispatch.InlineHandler;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.api.RequestHandler;
+import io.gregor.internal.dispatch.InlineHandler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

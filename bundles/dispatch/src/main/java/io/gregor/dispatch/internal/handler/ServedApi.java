@@ -1,8 +1,8 @@
 package io.gregor.dispatch.internal.handler;
 
-import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.dispatch.internal.filter.FilterChain;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.internal.dispatch.InlineHandler;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 

@@ -26,7 +26,8 @@ public final class PlainAppends {
         int partitions = 0;
         for (TopicProduceData topic : produce.data().topicData()) {
             partitions += topic.partitionData().size();
-            String name = topic.name().isEmpty() ? cache.getTopicName(topic.topicId()).orElse("") : topic.name();
+            String name =
+                    topic.name().isEmpty() ? cache.getTopicName(topic.topicId()).orElse("") : topic.name();
             if (partitions > InlineHandler.MAX_NAMED || !isPlain(name, topic, replicas)) {
                 return false;
             }
@@ -36,12 +37,24 @@ public final class PlainAppends {
 
     private static boolean isPlain(String name, TopicProduceData topic, Replicas replicas) {
         for (PartitionProduceData partition : topic.partitionData()) {
-            UnifiedLog log = replicas.log(new TopicPartition(name, partition.index())).orElse(null);
-            if (log == null || !isPlain(log.config()) || !BatchHeaders.isUncompressed(partition.records())) {
+            UnifiedLog log =
+                    replicas.log(new TopicPartition(name, partition.index())).orElse(null);
+            if (log == null
+                    || !isPlain(log.config())
+                    || isEpochEmpty(log)
+                    || !BatchHeaders.isUncompressed(partition.records())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The first record of a leader epoch waits for a sync of the epoch. */
+    private static boolean isEpochEmpty(UnifiedLog log) {
+        return log.leaderEpochCache()
+                .latestEntry()
+                .map(epoch -> epoch.startOffset() >= log.logEndOffset())
+                .orElse(true);
     }
 
     private static boolean isPlain(LogConfig config) {

@@ -1,8 +1,7 @@
 package io.gregor.replication.internal.logdir;
 
-import org.apache.kafka.server.config.ServerConfigs;
-import io.gregor.internal.node.NodeConfig;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.LogDirMoves.Move;
 import io.gregor.replication.internal.fetcher.FetcherMetrics;
@@ -26,6 +25,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.quota.ReplicaQuota;
 import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;

@@ -1,6 +1,5 @@
 package io.gregor.replication.internal.request;
 
-import org.apache.kafka.common.replica.RackAwareReplicaSelector;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
 import java.util.HashSet;
@@ -18,6 +17,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.replica.ClientMetadata;
 import org.apache.kafka.common.replica.PartitionView;
+import org.apache.kafka.common.replica.RackAwareReplicaSelector;
 import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.replica.ReplicaView;
 import org.apache.kafka.common.requests.FetchRequest;
