@@ -13,7 +13,8 @@ import java.util.function.Predicate;
  * out those of logs and partitions until someone asks for one. The launcher's MBean server tells that moment: it is an
  * {@link Executor} that runs its tasks just before. With any other server, nothing is left out. Shared: any thread.
  */
-public final class FilteringJmxReporter extends JmxReporter {
+@SuppressWarnings("this-escape") // not final, like the class that it replaces
+public class FilteringJmxReporter extends JmxReporter {
     /** Orders the changes of the partitions' MBeans. No other MBean waits for it. */
     private final Object lock = new Object();
 
