@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /** Topics of 50 partitions each, with one replica. Immutable. */
@@ -52,6 +53,23 @@ record ManyTopics(String prefix, int partitions) {
                 "the deletion of topics: node=" + caller.node().home(),
                 () -> caller.node().partitionDirectories(prefix).stream()
                         .allMatch(directory -> directory.toString().endsWith("-delete")));
+    }
+
+    /** Writes one record to each partition, with one request for each topic. */
+    void writeToEach(Caller caller) throws IOException {
+        for (Map.Entry<String, Integer> topic : sizes().entrySet()) {
+            ProduceRequestData body =
+                    new ProduceRequestData().setAcks((short) Request.ACKS_ALL).setTimeoutMs(TIMEOUT_MS);
+            body.topicData()
+                    .add(new ProduceRequestData.TopicProduceData()
+                            .setName(topic.getKey())
+                            .setPartitionData(IntStream.range(0, topic.getValue())
+                                    .mapToObj(index -> new ProduceRequestData.PartitionProduceData()
+                                            .setIndex(index)
+                                            .setRecords(Request.SMALL_BATCH))
+                                    .toList()));
+            caller.call(new Request(caller.node(), 11, body));
+        }
     }
 
     /** Waits until Metadata names a leader for every partition. */

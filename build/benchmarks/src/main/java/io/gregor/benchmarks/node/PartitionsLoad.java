@@ -66,6 +66,11 @@ final class PartitionsLoad implements Load {
         try (Caller caller = new Caller(cluster.node(1))) {
             StartLoad.startAnew(cluster);
             Sample sample = create(cluster, some);
+            long startNs = System.nanoTime();
+            some.writeToEach(caller);
+            double writeSeconds = Steps.secondsSince(startNs);
+            sample = sample.with("then a first record to each, s", writeSeconds)
+                    .with("creation and first records together, s", sample.seconds() + writeSeconds);
             some.delete(caller);
             microsOfFew.put(cluster, create(cluster, few).microsPerUnitWithoutCompilers());
             return sample.with("afterwards, CPU for each of " + count(few) + ", us", microsOfFew.get(cluster));
