@@ -35,6 +35,7 @@ import org.apache.kafka.storage.internals.log.CleanerConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.LogManager;
+import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
@@ -184,10 +185,28 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
             manager.liveLogDirs().forEach(directory -> DiskAccess.requireWritable(directory.toPath()));
             throw fault;
         }
+        if (previousBrokerEpoch.isEmpty()) {
+            manager.allLogs().forEach(this::syncAbortedTransactions);
+        }
         failures.failReported();
         isLoaded = true;
         settings.loaded();
         failures.start();
+    }
+
+    /**
+     * Recovery empties and rewrites the transaction index of the segment that has the recovery point. If that segment
+     * is rolled before it gets another record, it counts as flushed. A power failure could then take the index for
+     * good, and consumers would read aborted records.
+     */
+    private void syncAbortedTransactions(UnifiedLog log) {
+        try {
+            for (LogSegment segment : log.logSegments(log.recoveryPoint(), log.recoveryPoint() + 1)) {
+                segment.txnIndex().flush();
+            }
+        } catch (IOException e) {
+            failureChannel.maybeAddOfflineLogDir(log.parentDir(), "cannot sync directory=" + log.dir(), e);
+        }
     }
 
     private void inspect(FilteredDirectory directory, MetadataImage image) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.storage.DirectoryRow;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,12 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.image.MetadataImage;
@@ -109,6 +114,38 @@ class LogStoreTest {
             store.start(TestLogs.topicOn(1));
 
             assertThat(store.manager().getLog(TestLogs.PARTITION)).isPresent();
+        }
+    }
+
+    @Test
+    void syncsTheAbortedTransactionsThatRecoveryHasRewritten() throws Exception {
+        try (LogStore store = open(1)) {
+            store.start(TestLogs.topicOn(1));
+            UnifiedLog log = TestLogs.create(store);
+            log.appendAsFollower(
+                    MemoryRecords.withTransactionalRecords(
+                            0, Compression.NONE, 7, (short) 0, 0, 0, new SimpleRecord(new byte[1])),
+                    0);
+            log.appendAsFollower(
+                    MemoryRecords.withEndTransactionMarker(
+                            1, 0, 0, 7, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0)),
+                    0);
+        }
+        Files.delete(home.resolve("logs0/.kafka_cleanshutdown"));
+        Path syncs = home.resolve("syncs.jfr");
+
+        try (LogStore store = open(1);
+                Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            store.start(TestLogs.topicOn(1));
+            recording.dump(syncs);
+
+            UnifiedLog log = store.manager().getLog(TestLogs.PARTITION).orElseThrow();
+            assertThat(log.recoveryPoint()).isEqualTo(log.logEndOffset());
+            assertThat(RecordingFile.readAllEvents(syncs))
+                    .extracting(sync -> sync.getString("path"))
+                    .contains(log.activeSegment().txnIndex().file().getPath());
         }
     }
 
