@@ -52,8 +52,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Shared: handler threads and processors. Appends records to the partitions that this broker leads. Transactional records are appended
- * after the transaction coordinator has verified the transaction; no thread blocks meanwhile.
+ * Shared: handler threads and processors. Appends records to the partitions that this broker leads. Transactional
+ * records are appended after the transaction coordinator has verified the transaction; no thread blocks meanwhile.
  */
 @Component(
         service = RequestHandler.class,

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Defers wake-ups of delayed fetches until no lock is held. A completing fetch may unblock another one, which must not
  * run under the first one's lock. The first thread that calls {@link #run} drains the queue; other threads return
- * without waiting. That thread may be a processor, so it passes a long drain on. The number of delayed fetches and their keys bounds the size. Shared: any thread.
+ * without waiting. That thread may be a processor, so it passes a long drain on. The number of delayed fetches and
+ * their keys bounds the size. Shared: any thread.
  */
 final class WakeupQueue {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.share.internal.Wakes");

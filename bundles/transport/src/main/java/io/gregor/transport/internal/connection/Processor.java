@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One network thread: it selects, reads and writes its connections. Owned by the processor thread; other threads reach
- * it through queues. Apart from select, it blocks only on a full request channel and on the logs. {@link ProcessorShutdown} describes
- * its lifecycle.
+ * it through queues. Apart from select, it blocks only on a full request channel and on the logs.
+ * {@link ProcessorShutdown} describes its lifecycle.
  */
 public final class Processor implements Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.Processor");
