@@ -1,6 +1,7 @@
 package io.gregor.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -76,13 +77,16 @@ class BundleStartTest {
         start(jar("storage", 70), jar("broker", 90));
         Bundle storage = bundle("storage");
 
-        switch (way) {
-            case "update" -> storage.update();
-            case "uninstall" -> storage.uninstall();
-            default -> framework.adapt(FrameworkWiring.class).refreshBundles(List.of(storage));
-        }
+        // The rest of the call races with the shutdown that it has caused, so Felix may throw.
+        Throwable fault = catchThrowable(() -> {
+            switch (way) {
+                case "update" -> storage.update();
+                case "uninstall" -> storage.uninstall();
+                default -> framework.adapt(FrameworkWiring.class).refreshBundles(List.of(storage));
+            }
+        });
 
-        assertThat(awaitEnd()).startsWith("bundle=io.gregor.storage was stopped");
+        assertThat(awaitEnd()).as("the call's fault: %s", fault).startsWith("bundle=io.gregor.storage was stopped");
     }
 
     @Test
