@@ -53,6 +53,9 @@ public final class GregorProcess implements AutoCloseable {
             "transaction.state.log.num.partitions=3",
             "share.coordinator.state.topic.num.partitions=3");
 
+    /** The controller logs an ERROR for an event of over 2 s, which a machine that is busy with other tests can cause. */
+    private static final String PATIENT_CONTROLLER = "controller.performance.always.log.threshold.ms=60000";
+
     /** The number of this test JVM among those that run in parallel, from 1. */
     private static final int FORK = Integer.parseInt(System.getProperty("gregor.it.fork", "1"));
 
@@ -114,6 +117,7 @@ public final class GregorProcess implements AutoCloseable {
     /** The same node without a process; {@link #launchFrom} starts one. */
     public static GregorProcess prepare(String config, Path home, int port, int controllerPort, String... overrides) {
         List<String> all = new ArrayList<>(SMALL_INTERNAL_TOPICS);
+        all.add(PATIENT_CONTROLLER);
         all.add("group.initial.rebalance.delay.ms=0");
         all.add("controller.quorum.voters=1@127.0.0.1:" + controllerPort);
         all.add("listeners="
@@ -335,6 +339,13 @@ public final class GregorProcess implements AutoCloseable {
     /** {@code logs/server.log} over all its starts; of a shared node, since it was borrowed. */
     public String logText() {
         return wholeLog().substring(earlierLogChars);
+    }
+
+    /** The ERROR entries of {@link #logText}, each with its stack trace. */
+    public List<String> loggedErrors() {
+        return Stream.of(logText().split("\n(?=\\[\\d{4}-)"))
+                .filter(entry -> entry.lines().findFirst().orElse("").contains("] ERROR "))
+                .toList();
     }
 
     /** Includes the rolled files, since a test may run across the full hour. */

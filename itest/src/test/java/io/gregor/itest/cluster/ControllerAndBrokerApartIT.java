@@ -47,7 +47,8 @@ class ControllerAndBrokerApartIT {
 
             assertThat(read(nodes.client(), "before", 200)).hasSize(200);
             write(nodes.client(), "after", 1);
-            assertThat(controller.logText() + broker.logText()).doesNotContain("] ERROR ");
+            assertThat(controller.loggedErrors()).isEmpty();
+            assertThat(broker.loggedErrors()).isEmpty();
         }
     }
 

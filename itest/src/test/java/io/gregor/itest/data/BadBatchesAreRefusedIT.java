@@ -65,7 +65,7 @@ class BadBatchesAreRefusedIT {
             sequences(client);
         }
         assertThat(actual).isEqualTo(wanted);
-        assertThat(node.logText()).doesNotContain("ERROR");
+        assertThat(node.loggedErrors()).isEmpty();
     }
 
     private void headers(RawClient client) throws Exception {

@@ -35,7 +35,7 @@ class CreateTopicThenProduceIT {
                     assertAllWritten(clients, admin, topic, 2);
                 }
             }
-            assertThat(node.logText()).doesNotContain(" ERROR ");
+            assertThat(node.loggedErrors()).isEmpty();
         }
     }
 

@@ -52,7 +52,7 @@ class AuditPluginIT {
             assertThat(reader.requests()).isPositive();
             assertThat(reader.bytesOut()).isGreaterThan(allBytes);
             assertThat(traffic(node, "clock").requests()).isPositive();
-            assertThat(node.logText()).doesNotContain("] ERROR ");
+            assertThat(node.loggedErrors()).isEmpty();
         }
     }
 

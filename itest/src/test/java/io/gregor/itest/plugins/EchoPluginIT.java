@@ -59,7 +59,7 @@ class EchoPluginIT {
             produce(producer);
         }
         assertThat(new DataClients(node).readAll("beside", Map.of())).hasSize(3);
-        assertThat(node.logText()).doesNotContain("] ERROR ");
+        assertThat(node.loggedErrors()).isEmpty();
     }
 
     @Test

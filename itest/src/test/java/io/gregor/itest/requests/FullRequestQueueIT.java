@@ -81,7 +81,7 @@ class FullRequestQueueIT {
             try (RawClient late = RawClient.connect(node.port())) {
                 late.call(new ApiVersionsRequest.Builder().build((short) 3), 1);
             }
-            assertThat(node.logText()).doesNotContain("] ERROR ");
+            assertThat(node.loggedErrors()).isEmpty();
         } finally {
             for (RawClient client : clients) {
                 client.close();

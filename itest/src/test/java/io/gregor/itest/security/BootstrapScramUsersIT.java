@@ -69,7 +69,9 @@ class BootstrapScramUsersIT {
 
                 await().until(() -> !canLogIn(byToken));
             }
-            assertThat(controller.logText() + broker.logText()).doesNotContain("] ERROR ", "alice-secret");
+            assertThat(controller.loggedErrors()).isEmpty();
+            assertThat(broker.loggedErrors()).isEmpty();
+            assertThat(controller.logText() + broker.logText()).doesNotContain("alice-secret");
         }
     }
 

@@ -63,7 +63,9 @@ class ChannelsBetweenNodesIT {
                 writeAndRead(admin, nodes.client(), "second");
             }
 
-            assertThat(controller.logText() + broker.logText()).doesNotContain("] ERROR ", "Fencing broker");
+            assertThat(controller.loggedErrors()).isEmpty();
+            assertThat(broker.loggedErrors()).isEmpty();
+            assertThat(controller.logText() + broker.logText()).doesNotContain("Fencing broker");
         }
     }
 

@@ -129,7 +129,7 @@ class ListenerSecurityChangesIT {
             plain.finish();
             others.finish();
         }
-        assertThat(node.process().logText()).doesNotContain(" ERROR ");
+        assertThat(node.process().loggedErrors()).isEmpty();
     }
 
     @Test

@@ -88,7 +88,8 @@ class SecurityBundlesAreSwappedUnderLoadIT {
         awaitVersions("0.1.0");
         awaitBeans();
         assertThat(jmx.threads("gregor-certificates")).isEqualTo(threads).hasSize(1);
-        assertThat(node.process().logText()).doesNotContain(" ERROR ").doesNotContain("MBean could not");
+        assertThat(node.process().loggedErrors()).isEmpty();
+        assertThat(node.process().logText()).doesNotContain("MBean could not");
     }
 
     @Test

@@ -39,7 +39,7 @@ class StartStopIT {
                     .contains("num.io.threads = 8", "Starting (io.gregor.transactions.internal.RemoteMarkers)");
             assertThat(home.resolve("data/.kafka_cleanshutdown")).exists();
             assertThat(home.resolve("run/gregor.sock")).doesNotExist();
-            assertThat(node.logText()).doesNotContain(" ERROR ");
+            assertThat(node.loggedErrors()).isEmpty();
         }
     }
 
