@@ -3,16 +3,22 @@ package io.gregor.replication.internal;
 import static io.gregor.replication.internal.MetadataRecords.change;
 import static io.gregor.replication.internal.TestRecords.records;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.replication.internal.partition.FollowerLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.storage.internals.checkpoint.LeaderEpochCheckpointFile;
 import org.junit.jupiter.api.Test;
@@ -70,6 +76,40 @@ class EpochCheckpointTest extends ReplicaManagerFixture {
 
         assertThat(broker.log(ALONE).logEndOffset()).isZero();
         assertThat(broker.hasFailed(Path.of(broker.log(ALONE).parentDir()))).isTrue();
+    }
+
+    @Test
+    void laterPartitionsOfARequestDoNotWaitForTheEarlierOnes() {
+        Lock held = broker.partition(ALONE).writeLock();
+        CompletableFuture<List<PartitionResponse>> responses;
+        held.lock();
+        try {
+            responses = CompletableFuture.supplyAsync(this::produceToBoth);
+
+            await().untilAsserted(() -> assertThat(file(SHARED)).hasContent("0\n1\n5 0"));
+            assertThat(broker.log(SHARED).logEndOffset()).isZero();
+        } finally {
+            held.unlock();
+        }
+
+        assertThat(responses.join()).extracting(one -> one.error).containsExactly(Errors.NONE, Errors.NONE);
+    }
+
+    @Test
+    void recordIsRefusedIfAnotherThreadCouldNotWriteItsEpoch() throws IOException {
+        Files.createDirectory(Path.of(file(SHARED) + ".tmp"));
+
+        assertThat(produceToBoth().get(1).error).isEqualTo(Errors.KAFKA_STORAGE_ERROR);
+
+        assertThat(broker.log(SHARED).logEndOffset()).isZero();
+    }
+
+    private List<PartitionResponse> produceToBoth() {
+        return broker.produceLater(
+                        ONE,
+                        100,
+                        List.of(new PartitionRecords(ALONE, records("a")), new PartitionRecords(SHARED, records("b"))))
+                .join();
     }
 
     private Path file(TopicIdPartition partition) {

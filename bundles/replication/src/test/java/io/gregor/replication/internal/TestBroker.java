@@ -310,15 +310,12 @@ final class TestBroker implements AutoCloseable {
 
     CompletableFuture<List<PartitionResponse>> produceLater(
             short acks, long timeoutMs, TopicIdPartition partition, MemoryRecords records) {
+        return produceLater(acks, timeoutMs, List.of(new PartitionRecords(partition, records)));
+    }
+
+    CompletableFuture<List<PartitionResponse>> produceLater(short acks, long timeoutMs, List<PartitionRecords> all) {
         CompletableFuture<List<PartitionResponse>> done = new CompletableFuture<>();
-        replicas.append(
-                acks,
-                timeoutMs,
-                false,
-                AppendOrigin.CLIENT,
-                List.of(new PartitionRecords(partition, records)),
-                LOCAL,
-                done::complete);
+        replicas.append(acks, timeoutMs, false, AppendOrigin.CLIENT, all, LOCAL, done::complete);
         return done;
     }
 

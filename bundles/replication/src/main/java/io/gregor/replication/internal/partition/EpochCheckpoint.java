@@ -19,6 +19,10 @@ final class EpochCheckpoint {
     /** Whether the cache may have an epoch that the file lacks. */
     private volatile boolean isBehind;
 
+    boolean isBehind() {
+        return isBehind;
+    }
+
     /** Starts an epoch at the end of the log, in memory. The caller holds the write lock. */
     void startEpoch(UnifiedLog log, int leaderEpoch) {
         isBehind = true;

@@ -14,8 +14,6 @@ import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpoints;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One partition with a replica on this broker: its log, leader and listeners. Leadership changes hold the write lock.
@@ -27,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class Partition implements TopicPartitionLog {
-    private static final Logger LOGGER = LoggerFactory.getLogger("state.change.logger");
     private static final int UNCHECKED_EPOCH = -1;
 
     private final BrokerContext broker;
@@ -88,6 +85,11 @@ public final class Partition implements TopicPartitionLog {
 
     UnknownProducers unknownProducers() {
         return unknownProducers;
+    }
+
+    /** Whether the next append has to wait for the disk. */
+    boolean isEpochUnwritten() {
+        return epochCheckpoint.isBehind();
     }
 
     void beforeAppend(UnifiedLog target) {
@@ -213,7 +215,7 @@ public final class Partition implements TopicPartitionLog {
                 epochStart = leaderLog.logEndOffset();
                 epochCheckpoint.startEpoch(leaderLog, registration.leaderEpoch);
                 replicas.startEpoch(broker.time().milliseconds(), epochStart, isNewLeader);
-                logLeader(registration, epochStart, leaderLog);
+                StateChangeLog.leaderStarts(this, registration, leaderLog);
             }
             leadership = Leadership.leader(registration, epochStart);
             advanced = PartitionAppends.advanceHighWatermark(this, leaderLog);
@@ -248,15 +250,7 @@ public final class Partition implements TopicPartitionLog {
                 hasHadLeader = true;
             }
             if (isNewEpoch) {
-                LOGGER.info(
-                        "follower starts: partition={} topicId={} leader={} leaderEpoch={} partitionEpoch={} offset={} highWatermark={}",
-                        topicPartition,
-                        topicId,
-                        registration.leader,
-                        registration.leaderEpoch,
-                        registration.partitionEpoch,
-                        own.logEndOffset(),
-                        own.highWatermark());
+                StateChangeLog.followerStarts(this, registration, own);
             }
             return isNewEpoch;
         } finally {
@@ -268,27 +262,8 @@ public final class Partition implements TopicPartitionLog {
         if (registration.partitionEpoch >= leadership.partitionEpoch()) {
             return false;
         }
-        LOGGER.info(
-                "stale change skipped: partition={} topicId={} partitionEpoch={} known={}",
-                topicPartition,
-                topicId,
-                registration.partitionEpoch,
-                leadership.partitionEpoch());
+        StateChangeLog.staleChangeSkipped(this, registration);
         return true;
-    }
-
-    private void logLeader(PartitionRegistration registration, long epochStart, UnifiedLog leaderLog) {
-        LOGGER.info(
-                "leader starts: partition={} topicId={} leaderEpoch={} partitionEpoch={} offset={} highWatermark={} {} previousLeader={} previousLeaderEpoch={}",
-                topicPartition,
-                topicId,
-                registration.leaderEpoch,
-                registration.partitionEpoch,
-                epochStart,
-                leaderLog.highWatermark(),
-                replicas,
-                leadership.leaderId(),
-                leadership.leaderEpoch());
     }
 
     private UnifiedLog ensureLog(boolean isNew, OffsetCheckpoints checkpoints, Uuid directory) {

@@ -3,6 +3,7 @@ package io.gregor.replication.internal.request;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.FirstAppends;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.PartitionAppends;
 import io.gregor.replication.internal.partition.Partitions;
@@ -59,11 +60,13 @@ public final class RecordAppender {
     private final Purgatories purgatories;
     private final Partitions partitions;
     private final BrokerTopicStats topicStats;
+    private final FirstAppends firstAppends;
 
     public RecordAppender(BrokerContext broker, Partitions partitions) {
         this.purgatories = broker.purgatories();
         this.partitions = partitions;
         this.topicStats = broker.logs().topicStats();
+        this.firstAppends = new FirstAppends(partitions, broker.logs().scheduler());
     }
 
     /** Appends a producer's records, and responds when they are acknowledged. */
@@ -79,6 +82,7 @@ public final class RecordAppender {
             done.acknowledged(ProduceResponses.invalidAcks(records.size()));
             return;
         }
+        firstAppends.prepare(records);
         List<LogAppendResult> results = new ArrayList<>(records.size());
         List<PartitionResponse> responses = new ArrayList<>(records.size());
         Acknowledgements acks = new Acknowledgements(partitions);
