@@ -13,7 +13,7 @@ import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ConnectionMode;
-import org.apache.kafka.common.network.SslTransportLayer;
+import org.apache.kafka.common.network.GatheringSslTransportLayer;
 import org.apache.kafka.common.network.TransportLayer;
 import org.apache.kafka.common.security.ssl.SslFactory;
 import org.apache.kafka.common.utils.Utils;
@@ -67,7 +67,7 @@ final class TlsLayer implements ChannelLayer {
         Socket socket = ((SocketChannel) connection.key().channel()).socket();
         String host = new InetSocketAddress(socket.getInetAddress(), 0).getHostString(); // no DNS lookup
         SSLEngine engine = stores.engines().createServerSslEngine(host, socket.getPort());
-        return SslTransportLayer.create(
+        return new GatheringSslTransportLayer(
                 connection.id(), connection.key(), new OffloadingSslEngine(engine, connection), connection.facts());
     }
 

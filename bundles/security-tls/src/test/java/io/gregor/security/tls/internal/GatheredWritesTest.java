@@ -1,0 +1,189 @@
+package io.gregor.security.tls.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.testing.Fake;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.apache.kafka.common.network.ChannelMetadataRegistry;
+import org.apache.kafka.common.network.GatheringSslTransportLayer;
+import org.apache.kafka.common.network.SslTransportLayer;
+import org.apache.kafka.common.security.auth.SslEngineFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The server's layer gathers its records, and Kafka's own layer reads them. One thread drives both. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class GatheredWritesTest {
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ChannelMetadataRegistry FACTS =
+            Fake.of(ChannelMetadataRegistry.class, (proxy, method, arguments) -> null);
+    private static final int RECORD_BYTES = 16 * 1024;
+
+    @TempDir
+    Path folder;
+
+    private SslEngineFactory engines;
+    private Selector selector;
+
+    @BeforeEach
+    void readStores() throws IOException {
+        Path store = Pem.file(folder.resolve("store.pem"), "first");
+        engines = new StoreReader(Pem.listener(Map.of(
+                        "ssl.keystore.location",
+                        store.toString(),
+                        "ssl.truststore.certificates",
+                        Pem.password(Pem.text("authority")))))
+                .read(0)
+                .engines();
+        selector = Selector.open();
+    }
+
+    @AfterEach
+    void closeSockets() throws IOException {
+        for (SelectionKey key : selector.keys()) {
+            key.channel().close();
+        }
+        selector.close();
+    }
+
+    @Test
+    void fourRecordsTakeOneWrite() throws IOException {
+        Pair pair = connect(200_000);
+        Path writes = folder.resolve("writes.jfr");
+
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.SocketWrite").withoutThreshold();
+            recording.start();
+            pair.server.write(ByteBuffer.allocate(3 * RECORD_BYTES + 1_000));
+            recording.dump(writes);
+        }
+
+        assertThat(RecordingFile.readAllEvents(writes))
+                .filteredOn(write -> write.getEventType().getName().equals("jdk.SocketWrite"))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4_096, 40_000, 100_000})
+    void buffersAndFilesArriveInOrderThroughAFullSocket(int sendBufferBytes) throws IOException {
+        Random random = new Random(sendBufferBytes);
+        byte[] sent = new byte[2_000_000];
+        random.nextBytes(sent);
+        List<Pair> pairs = List.of(connect(sendBufferBytes), connect(sendBufferBytes));
+        List<ByteBuffer> received = List.of(ByteBuffer.allocate(sent.length), ByteBuffer.allocate(sent.length));
+
+        try (FileChannel file = FileChannel.open(Files.write(folder.resolve("records"), sent))) {
+            for (int start = 0; start < sent.length; ) {
+                int end = Math.min(sent.length, start + 1 + random.nextInt(random.nextBoolean() ? 20_000 : 300_000));
+                boolean isOfFile = random.nextBoolean();
+                int[] positions = {start, start};
+                while (positions[0] < end || positions[1] < end) {
+                    int turn = random.nextInt(2);
+                    SslTransportLayer server = pairs.get(turn).server;
+                    int at = positions[turn];
+                    positions[turn] += isOfFile
+                            ? (int) server.transferFrom(file, at, end - at)
+                            : server.write(ByteBuffer.wrap(sent, at, end - at));
+                    if (random.nextInt(3) == 0) {
+                        pairs.get(turn).client.read(received.get(turn));
+                    }
+                }
+                start = end;
+            }
+        }
+
+        for (int i = 0; i < pairs.size(); i++) {
+            pairs.get(i).finish(received.get(i));
+            assertThat(received.get(i).array()).isEqualTo(sent);
+        }
+    }
+
+    @Test
+    void writeToAClientThatHasGoneFails() throws IOException {
+        Pair pair = connect(100_000);
+        pair.client
+                .socketChannel()
+                .setOption(StandardSocketOptions.SO_LINGER, 0)
+                .close();
+        selector.selectNow();
+
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        pair.server.write(ByteBuffer.allocate(100_000));
+                    }
+                })
+                .isInstanceOf(IOException.class);
+    }
+
+    private Pair connect(int sendBufferBytes) throws IOException {
+        try (ServerSocketChannel listener =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            SelectionKey client = register(SocketChannel.open(listener.getLocalAddress()));
+            SelectionKey server =
+                    register(listener.accept().setOption(StandardSocketOptions.SO_SNDBUF, sendBufferBytes));
+            Pair pair = new Pair(
+                    SslTransportLayer.create(
+                            "client", client, engines.createClientSslEngine("localhost", 1, ""), FACTS),
+                    new GatheringSslTransportLayer(
+                            "server", server, engines.createServerSslEngine("127.0.0.1", 1), FACTS));
+            shakeHands(pair);
+            return pair;
+        }
+    }
+
+    private SelectionKey register(SocketChannel socket) throws IOException {
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+        return socket.register(selector, SelectionKey.OP_READ);
+    }
+
+    /** The layer transfers files only after it has read something. */
+    private void shakeHands(Pair pair) throws IOException {
+        while (!pair.client.ready() || !pair.server.ready()) {
+            selector.selectNow();
+            for (SslTransportLayer layer : List.of(pair.client, pair.server)) {
+                if (!layer.ready()) {
+                    layer.handshake();
+                }
+            }
+        }
+        pair.client.write(ByteBuffer.allocate(1));
+        ByteBuffer request = ByteBuffer.allocate(1);
+        while (request.hasRemaining()) {
+            pair.server.read(request);
+        }
+    }
+
+    private record Pair(SslTransportLayer client, SslTransportLayer server) {
+        /** Flushes only what the server reports as pending, as a processor does. */
+        void finish(ByteBuffer received) throws IOException {
+            while (received.hasRemaining()) {
+                if (server.hasPendingWrites()) {
+                    server.write(NOTHING);
+                }
+                client.read(received);
+            }
+        }
+    }
+}
