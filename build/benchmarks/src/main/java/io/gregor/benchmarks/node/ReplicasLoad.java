@@ -24,7 +24,8 @@ final class ReplicasLoad implements Load {
     private static final int BULK_RECORDS = 128;
     private static final MemoryRecords BULK_BATCH = Request.batch(BULK_RECORDS, 1_000);
     private static final int WARM_UP_REQUESTS = 100_000;
-    private static final int MAX_WARM_UP_SECONDS = 90;
+    private static final int MAX_WARM_UP_SECONDS = 360;
+    private static final int QUIET_WINDOWS = 2;
     private static final Duration WARM_UP_WINDOW = Duration.ofSeconds(5);
     private static final Goal CPU_GOAL = Goal.atMost(0.6);
 
@@ -40,22 +41,32 @@ final class ReplicasLoad implements Load {
         return Shape.THREE_NODES;
     }
 
+    /** Three JVMs compile on the same cores, so their compilers are busy for longer than those of one node. */
     @Override
     public void prepare(Cluster cluster) throws Exception {
         partitions.put(cluster, cluster.topic(TOPIC, PARTITIONS));
         long count = WarmUp.scaled(options, WARM_UP_REQUESTS);
         long maxSeconds = WarmUp.scaled(options, MAX_WARM_UP_SECONDS);
         long startNs = System.nanoTime();
-        for (long sent = 0; sent < count && Steps.secondsSince(startNs) < maxSeconds; ) {
-            Steps.progress(cluster.target() + ": warm-up with replicas, " + sent + "/" + count + " requests");
-            sent += (long) window(cluster, Request.SMALL_BATCH, WARM_UP_WINDOW, count - sent)
-                    .work();
+        long sent = 0;
+        int quietWindows = 0;
+        while ((sent < count || quietWindows < QUIET_WINDOWS) && Steps.secondsSince(startNs) < maxSeconds) {
+            Sample sample = window(cluster, Request.SMALL_BATCH, WARM_UP_WINDOW, Long.MAX_VALUE);
+            sent += (long) sample.work();
+            quietWindows = sample.isCompiling() ? 0 : quietWindows + 1;
+            Steps.progress(cluster.target() + ": warm-up with replicas, " + sent + " requests, JIT "
+                    + Math.round(sample.cpu().compilerPercent()) + " %");
         }
     }
 
     @Override
     public int maxWarmUps() {
-        return 2;
+        return 4;
+    }
+
+    @Override
+    public boolean isSteady() {
+        return true;
     }
 
     @Override

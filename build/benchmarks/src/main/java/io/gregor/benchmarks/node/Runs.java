@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
  * there again. Owned by the main thread.
  */
 final class Runs {
-    private static final double WARM_COMPILER_PERCENT = 10;
     private static final int MAX_REPEATS = 2;
 
     private final Load load;
@@ -93,7 +92,9 @@ final class Runs {
             Set<Cluster> compiling = new HashSet<>();
             for (Load.Case each : cases) {
                 for (Cluster cluster : cold) {
-                    if (take(each, cluster, "warm-up").filter(Runs::isCompiling).isPresent()) {
+                    if (take(each, cluster, "warm-up")
+                            .filter(Sample::isCompiling)
+                            .isPresent()) {
                         compiling.add(cluster);
                     }
                 }
@@ -105,14 +106,10 @@ final class Runs {
     private Optional<Sample> takeSteady(Load.Case each, Cluster cluster, String round) {
         Optional<Sample> sample = take(each, cluster, round);
         int repeats = load.isSteady() && options.number("--warmup-percent") > 0 ? MAX_REPEATS : 0;
-        for (; repeats > 0 && sample.filter(Runs::isCompiling).isPresent(); repeats--) {
+        for (; repeats > 0 && sample.filter(Sample::isCompiling).isPresent(); repeats--) {
             sample = take(each, cluster, round + " again");
         }
         return sample;
-    }
-
-    private static boolean isCompiling(Sample sample) {
-        return sample.cpu().compilerPercent() > WARM_COMPILER_PERCENT;
     }
 
     private Optional<Sample> take(Load.Case each, Cluster cluster, String round) {

@@ -9,6 +9,8 @@ import java.util.concurrent.Callable;
 
 /** One run of a case on one target: the CPU time of its nodes, the work done, and the figures for the table. Immutable. */
 record Sample(CpuTime cpu, double seconds, double work, List<Figure> figures) {
+    private static final double WARM_COMPILER_PERCENT = 10;
+
     record Figure(String metric, double amount, Goal goal) {}
 
     /** Measures a step that returns how much work it has done. */
@@ -23,6 +25,11 @@ record Sample(CpuTime cpu, double seconds, double work, List<Figure> figures) {
 
     double microsPerUnit() {
         return cpu.micros() / work;
+    }
+
+    /** Whether the JIT compilers took more of the CPU than they do in a warm JVM. */
+    boolean isCompiling() {
+        return cpu.compilerPercent() > WARM_COMPILER_PERCENT;
     }
 
     /** For the growth of a cost: the JIT compilers' work does not belong to the size at which it happens. */
