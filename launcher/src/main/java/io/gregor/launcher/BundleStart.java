@@ -41,6 +41,7 @@ final class BundleStart {
             BundleContext context = framework.getBundleContext();
             context.registerService(
                     ObjIntConsumer.class, exit, FrameworkUtil.asDictionary(Map.of(ExitRequest.PROPERTY, true)));
+            context.addBundleListener(new ServiceUsageCleanup(framework));
             watch(context, new DistributionBundles(bundles));
             for (PlacedBundle bundle : bundles) {
                 install(context, bundle);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +88,26 @@ class BundleStartTest {
         });
 
         assertThat(awaitEnd()).as("the call's fault: %s", fault).startsWith("bundle=io.gregor.storage was stopped");
+    }
+
+    @Test
+    void uninstalledBundleIsCollectedAlthoughItHasUsedAServiceThatStays() throws Exception {
+        start(jar("handlers-data", 80));
+
+        WeakReference<Bundle> gone = useAServiceAndUninstall(bundle("handlers-data"));
+
+        await().atMost(LIMIT).until(() -> {
+            System.gc();
+            return gone.get() == null;
+        });
+    }
+
+    private static WeakReference<Bundle> useAServiceAndUninstall(Bundle bundle) throws Exception {
+        BundleContext context = bundle.getBundleContext();
+        assertThat(context.getService(context.getServiceReferences((String) null, null)[0]))
+                .isNotNull();
+        bundle.uninstall();
+        return new WeakReference<>(bundle);
     }
 
     @Test
