@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>plugins</artifactId>
-  <description>Checks, installs, replaces, tries out and removes the bundles in deploy/ while the node runs.</description>
+  <description>Checks, installs, replaces, tries out and removes the bundles in deploy/ while the node runs, and updates the distribution.</description>
 
   <dependencies>
     <dependency>

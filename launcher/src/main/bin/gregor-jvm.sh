@@ -70,6 +70,7 @@ node_options() {
   own+=" ${KAFKA_JMX_OPTS:-} ${KAFKA_OPTS:-} ${GREGOR_OPTS:-}"
   local given="$own ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
   options=(-Djava.awt.headless=true "-Djava.io.tmpdir=$home/run/tmp" "-Dgregor.home=$home" "-Dgregor.dist=$dist")
+  [[ -z ${GREGOR_INSTALLED:-} ]] || options+=("-Dgregor.installed=$GREGOR_INSTALLED")
   is_given '-Xms|-XX:Initial(RAM|HeapSize)' || options+=(-Xms64m)
   is_given '-Xm[sx]|-XX:(Initial|Max)(RAM|HeapSize)' || options+=(-Xmx1g)
   if [[ -z ${KAFKA_JVM_PERFORMANCE_OPTS:-} ]] && ! is_given '-XX:[+]Use(Serial|Parallel|Z|Shenandoah)GC'; then

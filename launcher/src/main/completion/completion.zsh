@@ -15,6 +15,7 @@ _gregor() {
       'status:tell whether the node runs and is ready'
       'drain:move leaders and clients away, then stop'
       'reload:apply the changes of the configuration file'
+      'update:take over a newer release without a restart'
       'console:print the address of the console'
       'shell:send a command to the node'
       'format:format the log directories'

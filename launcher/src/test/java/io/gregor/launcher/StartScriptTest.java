@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code bin/gregor}, through a link, with a {@code java} that prints its arguments. */
@@ -28,9 +29,7 @@ class StartScriptTest {
     @BeforeEach
     void install(@TempDir Path directory) throws IOException {
         root = directory.toRealPath();
-        for (String script : List.of("gregor", "gregor-jvm.sh", "gregor-operate.sh")) {
-            write("my dist/bin/" + script, Files.readString(Path.of("src/main/bin", script)));
-        }
+        writeScripts("my dist");
         write("my dist/lib/a.jar", "");
         write("my dist/bundles/01/b.jar", "");
         write("jdk/release", "JAVA_VERSION=\"17.0.1\"");
@@ -38,6 +37,48 @@ class StartScriptTest {
         write("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\" \"locale=$LC_ALL\" \"tool=$JAVA_TOOL_OPTIONS\"");
         Files.createSymbolicLink(
                 Files.createDirectory(root.resolve("path")).resolve("gregor"), Path.of("../my dist/bin/gregor"));
+    }
+
+    private void writeScripts(String distribution) throws IOException {
+        for (String script : List.of("gregor", "gregor-jvm.sh", "gregor-operate.sh", "gregor-update.sh")) {
+            write(distribution + "/bin/" + script, Files.readString(Path.of("src/main/bin", script)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.9.1, node/updates/0.10.0-7", "0.10.0-SNAPSHOT, my dist", "1.0.0, my dist"})
+    void startsTheNewerOfTheInstalledReleaseAndTheLastUpdate(String installed, String started) throws Exception {
+        write("my dist/lib/launcher-" + installed + ".jar", "");
+        writeScripts("node/updates/0.10.0-7");
+        write("node/updates/0.10.0-7/lib/launcher-0.10.0.jar", "");
+        write("node/updates/applied", "0.9.2-3\n0.10.0-7\n");
+
+        assertThat(run("gregor start --override 'a=b c' --home node"))
+                .contains("-Dgregor.dist=" + root.resolve(started), "-Dgregor.home=" + root.resolve("node"), "a=b c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.10.0-8", "../../my dist"})
+    void refusesAnUpdateThatIsNotThere(String name) throws Exception {
+        write("my dist/lib/launcher-0.1.0.jar", "");
+        write("node/updates/applied", name + "\n");
+
+        assertThat(run("gregor start --home node"))
+                .endsWith("status=1")
+                .first()
+                .asString()
+                .contains("is incomplete; delete " + root.resolve("node/updates"));
+    }
+
+    @Test
+    void runsNoUpdateThatIsReachedThroughALink() throws Exception {
+        write("elsewhere/applied", "0.10.0-7\n");
+
+        assertThat(run("mkdir node; ln -s ../elsewhere node/updates; gregor start --home node"))
+                .endsWith("status=1")
+                .first()
+                .asString()
+                .contains("is a link or belongs to another user");
     }
 
     @Test

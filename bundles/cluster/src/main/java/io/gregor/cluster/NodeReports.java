@@ -4,12 +4,16 @@ import io.gregor.cluster.internal.report.ReportJson;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.cluster.ClusterView.Status;
 import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.plugin.Updates;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Tells other nodes this node's status and journal. Shared: any thread. */
 @Component(property = {PeerOperation.NAME + "=" + NodeReports.STATUS, PeerOperation.NAME + "=" + NodeReports.JOURNAL})
@@ -19,6 +23,9 @@ public final class NodeReports implements PeerOperation {
 
     private final String version;
     private final LiveConfig live;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Updates updates;
 
     /** Called by Declarative Services. */
     @Activate
@@ -38,6 +45,7 @@ public final class NodeReports implements PeerOperation {
                 operation.equals(JOURNAL)
                         ? ReportJson.ofJournal(live.journal())
                         : ReportJson.ofStatus(new Status(
-                                version, ManagementFactory.getRuntimeMXBean().getUptime())));
+                                Updates.version(updates, version),
+                                ManagementFactory.getRuntimeMXBean().getUptime())));
     }
 }

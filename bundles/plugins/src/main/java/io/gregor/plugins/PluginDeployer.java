@@ -14,9 +14,11 @@ import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingBundles;
+import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.Deployer;
 import io.gregor.plugins.internal.code.PluginCode;
+import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,10 +92,21 @@ public final class PluginDeployer implements ArtifactInstaller, Deployer.Host {
         context.addBundleListener(onStopping);
         services.add(Plugins.class, deployer);
         services.add(RolloutKind.class, deployer.rollouts());
+        offerUpdates();
         deployed.installBarrier(deployer::whenInstalled);
         deployed.config(this::config);
         deployer.start();
         makeDirectory();
+    }
+
+    private void offerUpdates() {
+        try {
+            services.add(Updates.class, deployer.updates(context));
+        } catch (RefusedJarException notADistribution) {
+            LOGGER.info("the node cannot be updated: {}", notADistribution.reason());
+        } catch (IOException fault) {
+            LOGGER.warn("the node cannot be updated: {}; check the permissions of updates/", fault.toString());
+        }
     }
 
     /** FileInstall watches the directory only if it exists when FileInstall starts. */

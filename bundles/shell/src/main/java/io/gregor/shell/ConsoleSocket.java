@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.plugin.Updates;
 import io.gregor.shell.internal.CommandRunner;
 import io.gregor.shell.internal.RegisteredCommands;
 import io.gregor.shell.internal.socket.CommandServer;
@@ -9,17 +10,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.felix.service.command.CommandProcessor;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the console socket open while the node runs. If the socket cannot be bound, the node runs without it.
- * Immutable.
+ * Shared: any thread.
  */
 @Component(
         immediate = true,
@@ -29,6 +33,9 @@ public final class ConsoleSocket {
     private static final Duration TIME_LIMIT = Duration.ofMinutes(5);
 
     private final Optional<CommandServer> server;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Updates updates;
 
     /** Called by Declarative Services. */
     @Activate
@@ -48,8 +55,10 @@ public final class ConsoleSocket {
         }
     }
 
+    /** The command that updates this bundle must still get its result. */
     @Deactivate
     void close() {
-        server.ifPresent(CommandServer::close);
+        Updates bound = updates;
+        server.ifPresent(bound == null || bound.progress().isEmpty() ? CommandServer::close : CommandServer::retire);
     }
 }

@@ -4,6 +4,7 @@ import io.gregor.internal.cluster.ClusterView;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
@@ -55,6 +56,9 @@ public final class NodeCommands {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClusterView cluster;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Updates updates;
+
     /** Called by Declarative Services. */
     @Activate
     public NodeCommands(@Reference NodeConfig config, @Reference NodeIdentity identity, BundleContext bundle) {
@@ -91,7 +95,7 @@ public final class NodeCommands {
                 .line("process", process.getPid() + ", Java " + process.getSpecVersion())
                 .with("pid", process.getPid())
                 .with("javaVersion", process.getSpecVersion())
-                .add("version", "version", version);
+                .add("version", "version", Updates.version(updates, version));
     }
 
     @Descriptor("the nodes of the cluster: roles, software, version, state")

@@ -28,6 +28,7 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.transport.internal.limits.AddressRateSubscriber;
 import io.gregor.transport.internal.listener.SocketServer;
 import io.gregor.transport.internal.security.SecurityServices;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.metrics.Metrics;
@@ -282,6 +283,11 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     void unbindPrincipals(ServiceReference<KafkaPrincipalBuilder> reference) {
         security.removePrincipals(reference);
         advance(false);
+    }
+
+    @Override
+    public List<String> listenersOf(long bundleId) {
+        return socketServer.listenersOf(bundleId);
     }
 
     @Override

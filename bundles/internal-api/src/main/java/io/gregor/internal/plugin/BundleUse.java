@@ -1,5 +1,6 @@
 package io.gregor.internal.plugin;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -10,6 +11,11 @@ import java.util.Map;
 public interface BundleUse {
     /** How many objects of the bundle are in use; 0 if it can be stopped safely. */
     long inUse(long bundleId);
+
+    /** The names of the listeners that secure their new connections with a service of the bundle. */
+    default List<String> listenersOf(long bundleId) {
+        return List.of();
+    }
 
     /**
      * Receives the new serving states. A bundle that is not {@link ServingState#isUsed} must get no new uses while

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.code.PluginCode;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
@@ -11,8 +12,11 @@ import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.deploy.RoleServingStates;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.RefusedJarException;
 import io.gregor.plugins.internal.trial.PluginRollouts;
 import io.gregor.plugins.internal.trial.Trials;
+import io.gregor.plugins.internal.update.Updater;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +143,11 @@ public final class Deployer implements Plugins {
     /** Lets rollouts try and keep plugins. */
     public RolloutKind rollouts() {
         return rollouts;
+    }
+
+    /** Creates the service that updates the distribution on the deployer thread. */
+    public Updates updates(BundleContext context) throws RefusedJarException, IOException {
+        return new Updater(context, deployment, trials, thread::submit, host::isNodeReady);
     }
 
     private long poll() {

@@ -62,7 +62,8 @@ final class ChangeUndo {
         }
         if (!entry.isOfSettings()) {
             return change + " is not a change of settings and cannot be undone here: remove a plugin with"
-                    + " plugin:remove, or copy its previous jar into deploy/ to restore that version";
+                    + " plugin:remove, or copy its previous jar into deploy/ to restore that version; update:undo"
+                    + " takes back a release";
         }
         if (!line.isApplied()) {
             return change + " was not applied: " + entry.result();

@@ -180,7 +180,8 @@ class ChangeJournalTest {
 
         assertThat(refusal(rig, 2))
                 .isEqualTo("change 2 is not a change of settings and cannot be undone here: remove a plugin with"
-                        + " plugin:remove, or copy its previous jar into deploy/ to restore that version");
+                        + " plugin:remove, or copy its previous jar into deploy/ to restore that version;"
+                        + " update:undo takes back a release");
         assertThat(undo(rig, -1, "-num.io.threads").number()).isEqualTo(3);
         assertThat(part.has).containsEntry("num.io.threads", "8");
     }

@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -219,6 +220,21 @@ public final class Deployment {
     public @Nullable PluginBundle serving(String name) {
         PluginVersions known = byName.get(name);
         return known == null ? null : known.serving();
+    }
+
+    /** The distribution's bundle with a name that plugins can replace, whether or not it serves. */
+    public PluginBundle stock(String name) throws RefusedJarException {
+        return versionsOf(name).stock().orElseThrow(Deployment::uninstalled);
+    }
+
+    /** Why a bundle of the distribution that is not installed cannot be updated. */
+    public static RefusedJarException uninstalled() {
+        return new RefusedJarException("it has been uninstalled", "restart the node first");
+    }
+
+    /** Makes this bundle the {@link #stock} of its name. The caller switches to it and drains the previous one. */
+    public void replaceStock(PluginBundle next) {
+        Objects.requireNonNull(byName.get(next.name())).replaceStock(next);
     }
 
     /** Whether {@link #start} was called. */

@@ -16,8 +16,8 @@ public final class PluginBundle {
     private final String name;
     private final String version;
     private final Path file;
-    private final boolean isStock;
     private final long dropOrder;
+    private boolean isStock;
     private State state;
     private String reason = "";
     private long sinceMs;
@@ -58,7 +58,7 @@ public final class PluginBundle {
     }
 
     /** A bundle of the distribution, initially live. */
-    static PluginBundle ofStock(Bundle bundle) {
+    public static PluginBundle ofStock(Bundle bundle) {
         PluginBundle made = new PluginBundle(
                 bundle.getSymbolicName(),
                 bundle.getVersion().toString(),
@@ -107,6 +107,11 @@ public final class PluginBundle {
     /** Whether it belongs to the distribution. */
     public boolean isStock() {
         return isStock;
+    }
+
+    /** After an update, or after one that failed: when it stops, it is uninstalled like a plugin. */
+    public void leaveDistribution() {
+        isStock = false;
     }
 
     /** Orders jars by the time of their deployment; greater is later. */

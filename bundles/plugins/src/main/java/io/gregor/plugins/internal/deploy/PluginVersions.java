@@ -38,6 +38,19 @@ final class PluginVersions {
         return made;
     }
 
+    /** The bundle of the distribution, if it has one of this name. */
+    Optional<PluginBundle> stock() {
+        return inOrder.stream().filter(PluginBundle::isStock).findFirst();
+    }
+
+    /** Puts another version in the place of the distribution's, whether or not that one serves. */
+    void replaceStock(PluginBundle next) {
+        inOrder.replaceAll(one -> one.isStock() ? next : one);
+        if (serving != null && serving.isStock()) {
+            serving = next;
+        }
+    }
+
     String name() {
         return name;
     }

@@ -35,6 +35,11 @@ public final class ReadinessCheck {
      * @param previous the bundle that it replaces; components that are also unsatisfied there are ignored
      */
     public Readiness check(Bundle bundle, @Nullable Bundle previous) {
+        return checkExcept(bundle, previous == null ? Set.of() : unsatisfied(previous));
+    }
+
+    /** Like {@link #check}, with the names of the components that may be unsatisfied. */
+    public Readiness checkExcept(Bundle bundle, Set<String> excused) {
         if (bundle.getState() != Bundle.ACTIVE) {
             return Readiness.failed("the bundle has stopped by itself", "see the log for what stopped it");
         }
@@ -44,7 +49,6 @@ public final class ReadinessCheck {
         } catch (PluginCalls.Stuck stuck) {
             return Readiness.failed(stuck.reason(), PluginCalls.Stuck.ADVICE);
         }
-        Set<String> excused = previous == null ? Set.of() : unsatisfied(previous);
         Readiness worst = Readiness.READY;
         for (ComponentDescriptionDTO component : enabled(bundle)) {
             Readiness readiness = check(component, excused);
@@ -60,7 +64,7 @@ public final class ReadinessCheck {
     }
 
     /** The names of the enabled components that are not ready. */
-    private Set<String> unsatisfied(Bundle bundle) {
+    public Set<String> unsatisfied(Bundle bundle) {
         Set<String> names = new TreeSet<>();
         for (ComponentDescriptionDTO component : enabled(bundle)) {
             if (check(component, Set.of()).kind() != Readiness.Kind.READY) {

@@ -56,7 +56,7 @@ public final class ReplacedPluginDrainer {
     }
 
     /** Cancels the drain of a bundle that is to serve again. Returns false if it was not draining. */
-    boolean cancel(PluginBundle plugin) {
+    public boolean cancel(PluginBundle plugin) {
         return drains.removeIf(drain -> drain.plugin == plugin);
     }
 

@@ -97,14 +97,24 @@ public final class RoleServingStates {
 
     /** The bundle's in-flight requests in all roles, plus its other uses, such as connections. */
     long inFlight(long bundleId) {
-        long requests = roles.values().stream()
+        return requestsInFlight(bundleId)
+                + uses.stream().mapToLong(use -> use.inUse(bundleId)).sum();
+    }
+
+    /** The requests that the bundle's handlers have not completed, in all roles. */
+    public long requestsInFlight(long bundleId) {
+        return roles.values().stream()
                 .mapToLong(serving -> serving.inFlight(bundleId))
                 .sum();
-        return requests + uses.stream().mapToLong(use -> use.inUse(bundleId)).sum();
+    }
+
+    /** The listeners of all roles that secure their new connections with a service of the bundle. */
+    public List<String> listenersOf(long bundleId) {
+        return uses.stream().flatMap(use -> use.listenersOf(bundleId).stream()).toList();
     }
 
     /** Asks the bundle's handlers to complete their in-flight requests early. */
-    void forceComplete(long bundleId) {
+    public void forceComplete(long bundleId) {
         roles.values().forEach(serving -> serving.forceComplete(bundleId));
     }
 

@@ -115,7 +115,8 @@ public final class JarIntake {
         return Optional.of(new CheckedJar(copy, PlainManifest.of(folder, jars), changedNs));
     }
 
-    private void check(Path jar) throws RefusedJarException, IOException {
+    /** Applies the added checks, such as that of the signature, to a jar that nobody else can change. */
+    public void check(Path jar) throws RefusedJarException, IOException {
         for (JarCheck check : checks) {
             check.check(jar);
         }

@@ -195,6 +195,16 @@ public final class Trials {
         trial.begun().complete(report.begun(trial, previous(trial)));
     }
 
+    /** Whether a started bundle has handlers or filters that could be tried, and would still serve afterwards. */
+    public static boolean isEligible(Bundle bundle) {
+        try {
+            TrialEligibility.check(OfferedService.of(bundle), others(bundle));
+            return true;
+        } catch (RefusedJarException why) {
+            return false;
+        }
+    }
+
     /** The services of all bundles of other names. */
     private static List<OfferedService> others(Bundle own) {
         return Arrays.stream(own.getBundleContext().getBundles())

@@ -122,8 +122,18 @@ public final class CommandServer implements AutoCloseable {
         }
     }
 
+    /** Closes the socket, and interrupts the commands that run. */
     @Override
     public void close() {
+        close(true);
+    }
+
+    /** Makes way for another server. The commands that run go on to their end, without a time limit. */
+    public void retire() {
+        close(false);
+    }
+
+    private void close(boolean endsCommands) {
         if (isClosed) {
             return;
         }
@@ -131,11 +141,14 @@ public final class CommandServer implements AutoCloseable {
         try (server;
                 selector) {
             selector.wakeup();
-            for (Runnable waiting : workers.shutdownNow()) {
-                ((CommandConnection) waiting).refuse("the node stops");
-            }
             acceptor.join(GRACE.toMillis());
-            workers.awaitTermination(GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            workers.shutdown();
+            if (endsCommands) {
+                for (Runnable waiting : workers.shutdownNow()) {
+                    ((CommandConnection) waiting).refuse("the node stops");
+                }
+                workers.awaitTermination(GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            }
             file.remove();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -20,6 +20,11 @@ final class ListenerSecurityRenewal {
         }
     }
 
+    static boolean uses(Listener listener, long bundleId) {
+        ListenerChannels channels = listener.setup().channels();
+        return channels != null && channels.parts().haveOneOf(bundleId);
+    }
+
     /** False if the listener was changed meanwhile. */
     private static boolean isRenewed(Listener listener, ListenerFactory factory) {
         Listener.Setup setup = listener.setup();

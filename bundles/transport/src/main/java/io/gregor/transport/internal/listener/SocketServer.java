@@ -185,6 +185,14 @@ public final class SocketServer {
         }
     }
 
+    /** The names of the listeners that secure their new connections with a service of the bundle. */
+    public List<String> listenersOf(long bundleId) {
+        return live().stream()
+                .filter(listener -> ListenerSecurityRenewal.uses(listener, bundleId))
+                .map(Listener::name)
+                .toList();
+    }
+
     /** Prepares the listeners for new versions of their configured classes; see {@link ListenerClasses}. */
     public PreparedChange prepareClasses(ClassLoader next) {
         ListenerFactory currentFactory = factory;

@@ -24,7 +24,7 @@ public final class SecurityBundles {
         return open.getOrDefault(bundleId, 0L);
     }
 
-    private static long bundle(Object part) {
+    static long bundle(Object part) {
         Bundle bundle = FrameworkUtil.getBundle(part.getClass());
         return bundle == null ? -1 : bundle.getBundleId();
     }

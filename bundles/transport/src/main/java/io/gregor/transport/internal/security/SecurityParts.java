@@ -28,6 +28,11 @@ public record SecurityParts(
                         Collections.unmodifiableMap(ServicePrincipals.settings(security.settings(), principals)));
     }
 
+    /** Whether the channel layers or the authenticators come from this bundle. */
+    public boolean haveOneOf(long bundleId) {
+        return SecurityBundles.bundle(layers) == bundleId || SecurityBundles.bundle(authenticators) == bundleId;
+    }
+
     /** Whether these are the very same services. */
     public boolean areSame(@Nullable SecurityParts other) {
         return other != null

@@ -1,0 +1,100 @@
+package io.gregor.plugins.internal.update;
+
+import io.gregor.internal.plugin.Updates.Release;
+import io.gregor.plugins.internal.jar.BundleManifest;
+import io.gregor.plugins.internal.jar.RefusedJarException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import org.osgi.framework.Version;
+
+/**
+ * An unpacked release of Gregor. Immutable.
+ *
+ * @param version major, minor and patch; as in {@code bin/gregor}, a suffix such as {@code -SNAPSHOT} does not count
+ */
+record Distribution(Path directory, Version version) {
+    private static final List<String> CODE = List.of("bin", "lib", "bundles");
+    private static final Pattern LAUNCHER = Pattern.compile("launcher-(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})(\\D.*)?\\.jar");
+    private static final Pattern CLASS_ARCHIVE = Pattern.compile("classes-\\w+\\.jsa.*");
+    private static final Pattern JAR_VERSION = Pattern.compile("-\\d[^/]*\\.jar$");
+
+    /** Reads the version, or refuses a folder that is not a distribution. */
+    static Distribution in(Path directory) throws RefusedJarException, IOException {
+        if (CODE.stream().map(directory::resolve).allMatch(Files::isDirectory)) {
+            try (Stream<Path> files = Files.list(directory.resolve("lib"))) {
+                for (Path file : files.toList()) {
+                    Matcher launcher = LAUNCHER.matcher(name(file));
+                    if (launcher.matches()) {
+                        return new Distribution(directory, Version.parseVersion(launcher.group(1)));
+                    }
+                }
+            }
+        }
+        throw new RefusedJarException(
+                "it is not a distribution of Gregor, which has bin/, bundles/ and lib/launcher-VERSION.jar",
+                "name the .tar.gz of a release, or the folder that it unpacks to");
+    }
+
+    /** The folders and files with its code; each folder comes before its content. */
+    List<Path> code() throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (String folder : CODE) {
+            try (Stream<Path> files = Files.walk(directory.resolve(folder))) {
+                files.filter(file -> !CLASS_ARCHIVE.matcher(name(file)).matches())
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    /** Its files by a name that is the same in every release: that of a bundle, or a path without a version. */
+    Map<String, Path> parts() throws RefusedJarException, IOException {
+        Map<String, Path> parts = new TreeMap<>();
+        for (Path file : code()) {
+            Path path = directory.relativize(file);
+            if (Files.isRegularFile(file) && parts.put(partName(file, path), file) != null) {
+                throw new RefusedJarException(
+                        "it has two versions of file=" + path, "unpack the release into an empty folder");
+            }
+        }
+        return parts;
+    }
+
+    private static String partName(Path file, Path path) throws RefusedJarException, IOException {
+        if (!path.startsWith("bundles") || !name(file).endsWith(".jar")) {
+            return JAR_VERSION.matcher(path.toString()).replaceFirst(".jar");
+        }
+        try {
+            return BundleManifest.read(file).symbolicName();
+        } catch (ZipException | RefusedJarException damaged) {
+            throw new RefusedJarException(
+                    "file=" + path + " is damaged: " + damaged.getMessage(), "get and unpack the release again");
+        }
+    }
+
+    /** The folder of one of its files, which for a bundle is the start level. */
+    String folderOf(Path file) {
+        return String.valueOf(directory.relativize(file).getParent());
+    }
+
+    boolean isNewerThan(Distribution other) {
+        return version.compareTo(other.version) > 0;
+    }
+
+    Release release() {
+        return new Release(version.toString(), directory);
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+}

@@ -1,0 +1,118 @@
+package io.gregor.plugins.internal.update;
+
+import io.gregor.internal.plugin.ServingState;
+import io.gregor.plugins.internal.deploy.DeployerParts;
+import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.deploy.OfferedService;
+import io.gregor.plugins.internal.deploy.PluginBundle;
+import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.trial.Trials;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Takes over a handler or security bundle while its old version runs. If a plugin has replaced that version, the plugin
+ * serves on, and the new version is not started until the plugin is removed. Owned by the deployer thread.
+ */
+final class SideBySide implements Takeover {
+    private final Deployment deployment;
+    private final DeployerParts parts;
+    private final NewBundles bundles;
+    private final PluginBundle old;
+    private final PluginBundle next;
+    private final boolean isInService;
+
+    SideBySide(Deployment deployment, NewBundles bundles, PluginBundle old, PluginBundle next) {
+        this.deployment = deployment;
+        this.parts = deployment.parts();
+        this.bundles = bundles;
+        this.old = old;
+        this.next = next;
+        this.isInService = deployment.serving(old.name()) == old;
+    }
+
+    @Override
+    public PluginBundle next() {
+        return next;
+    }
+
+    /** In a trial, the old handler serves a request for which the new one throws. */
+    @Override
+    public void begin() throws RefusedJarException {
+        if (!isInService) {
+            return;
+        }
+        parts.servingStates().update(Map.of(next.bundleId(), ServingState.STAGED));
+        bundles.start(next, bundles.unsatisfied(old));
+        requireAll("it does not serve api.key=", OfferedService::keys);
+        requireAll("it does not offer service=", SideBySide::typesOfTheApi);
+        if (Trials.isEligible(NewBundles.bundle(next))) {
+            parts.servingStates().update(Map.of(next.bundleId(), ServingState.trial(100)));
+        } else {
+            serve(next, old, ServingState.REPLACED);
+            requireNone("it fails for listener=", parts.servingStates().listenersOf(old.bundleId()));
+        }
+    }
+
+    private void requireAll(String fault, Function<OfferedService, Collection<String>> property)
+            throws RefusedJarException {
+        Set<String> missing = offered(old, property);
+        missing.removeAll(offered(next, property));
+        requireNone(fault, missing);
+    }
+
+    private static void requireNone(String fault, Collection<String> found) throws RefusedJarException {
+        if (!found.isEmpty()) {
+            throw new RefusedJarException(fault + String.join(",", found), NewBundles.ADVICE);
+        }
+    }
+
+    private static Set<String> offered(PluginBundle one, Function<OfferedService, Collection<String>> property) {
+        return OfferedService.of(NewBundles.bundle(one)).stream()
+                .flatMap(service -> property.apply(service).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static List<String> typesOfTheApi(OfferedService service) {
+        return service.types().stream()
+                .filter(type -> type.startsWith("io.gregor.api."))
+                .toList();
+    }
+
+    /** Lets the old version take the new requests until {@link #keep}. */
+    void withhold() {
+        serve(old, next, ServingState.STAGED);
+    }
+
+    @Override
+    public void back() {
+        if (isInService) {
+            serve(old, next, ServingState.REMOVED);
+        }
+        drain(next);
+    }
+
+    @Override
+    public void keep() {
+        if (isInService) {
+            serve(next, old, ServingState.REPLACED);
+        }
+        deployment.replaceStock(next);
+        drain(old);
+    }
+
+    private void serve(PluginBundle one, PluginBundle other, ServingState ofOther) {
+        parts.servingStates().update(Map.of(one.bundleId(), ServingState.LIVE, other.bundleId(), ofOther));
+    }
+
+    private void drain(PluginBundle one) {
+        one.leaveDistribution();
+        parts.drainer().cancel(one);
+        parts.drainer().add(one);
+    }
+}

@@ -1,0 +1,162 @@
+package io.gregor.plugins.internal.update;
+
+import io.gregor.internal.plugin.Updates.Status;
+import io.gregor.plugins.internal.jar.RefusedJarException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folder {@code updates/} of the home: a copy of each release that was taken over, and the file {@code applied}
+ * with their names, oldest first. {@code bin/gregor start} runs the last one if it is newer than itself. Owned by the
+ * deployer thread.
+ */
+final class UpdateStore {
+    private static final Logger LOGGER = LoggerFactory.getLogger(UpdateStore.class);
+    private static final String APPLIED = "applied";
+    private static final int MOST_KEPT = 3;
+
+    /** A crash must not leave a list that names a deleted copy. */
+    private static final Comparator<Path> LIST_FIRST = Comparator.comparing(entry -> !entry.endsWith(APPLIED));
+
+    private final Path directory;
+    private final Path ofProcess;
+    private final Distribution installed;
+    private List<Distribution> applied = List.of();
+
+    /**
+     * Forgets the updates that the installed release has overtaken.
+     *
+     * @param ofProcess the distribution whose launcher runs; its files are never deleted
+     * @param installed the distribution whose script has started the node
+     */
+    UpdateStore(Path directory, Path ofProcess, Path installed) throws RefusedJarException, IOException {
+        this.directory = directory;
+        this.ofProcess = ofProcess;
+        this.installed = Distribution.in(installed);
+        if (!ofProcess.equals(installed)) {
+            applied = readApplied();
+        }
+    }
+
+    private List<Distribution> readApplied() throws IOException {
+        List<Distribution> found = new ArrayList<>();
+        for (String name : Files.readAllLines(directory.resolve(APPLIED))) {
+            try {
+                found.add(Distribution.in(directory.resolve(name)));
+            } catch (RefusedJarException gone) {
+                LOGGER.debug("an earlier update has been deleted: name={}", name);
+            }
+        }
+        return found.stream().filter(one -> one.isNewerThan(installed)).toList();
+    }
+
+    Distribution running() {
+        return applied.isEmpty() ? installed : applied.get(applied.size() - 1);
+    }
+
+    /** The release before the running one, or the installed one if that copy is no longer kept. */
+    Optional<Distribution> previous() {
+        return applied.isEmpty()
+                ? Optional.empty()
+                : Optional.of(applied.size() == 1 ? installed : applied.get(applied.size() - 2));
+    }
+
+    Status status() {
+        return new Status(
+                running().release(),
+                installed.release(),
+                previous().map(Distribution::release).orElse(null));
+    }
+
+    /** Copies a release into the store. {@link #tidy} deletes it again unless it has become the running one. */
+    Distribution fetch(Path source) throws RefusedJarException, IOException {
+        Files.setPosixFilePermissions(Files.createDirectories(directory), PosixFilePermissions.fromString("rwx------"));
+        Path incoming = Files.createTempDirectory(directory, "");
+        new UpdateSource(source, incoming).fetch();
+        String prefix = Distribution.in(incoming).version() + "-";
+        int number = 1;
+        while (Files.exists(directory.resolve(prefix + number))) {
+            number++;
+        }
+        return Distribution.in(Files.move(incoming, directory.resolve(prefix + number)));
+    }
+
+    /** Makes a fetched release, or the previous one, the running one. Returns when the next start would find that. */
+    void commit(Distribution next) throws IOException {
+        List<Distribution> all = new ArrayList<>(applied);
+        if (next.isNewerThan(running())) {
+            sync(next);
+            all.add(next);
+        } else {
+            all.remove(all.size() - 1);
+        }
+        List<Distribution> kept = List.copyOf(all.subList(Math.max(0, all.size() - MOST_KEPT), all.size()));
+        Path written = Files.write(
+                directory.resolve(APPLIED + ".tmp"),
+                kept.stream()
+                        .map(one -> String.valueOf(one.directory().getFileName()))
+                        .toList());
+        sync(written);
+        Files.move(written, directory.resolve(APPLIED), StandardCopyOption.ATOMIC_MOVE);
+        applied = kept;
+        try {
+            sync(directory);
+        } catch (IOException fault) {
+            LOGGER.warn("a power loss may undo the update: directory={} reason={}", directory, fault.toString());
+        }
+    }
+
+    private void sync(Distribution copy) throws IOException {
+        for (Path file : copy.code()) {
+            sync(file);
+        }
+        sync(copy.directory());
+        sync(directory);
+        sync(directory.resolve(".."));
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    /** Deletes what neither this process, nor {@code update:undo}, nor the next start needs. */
+    void tidy() {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.sorted(LIST_FIRST).toList()) {
+                if (!isNeeded(entry)) {
+                    Utils.delete(entry.toFile());
+                }
+            }
+        } catch (IOException fault) {
+            LOGGER.warn("unused updates cannot be deleted: directory={} reason={}", directory, fault.toString());
+        }
+    }
+
+    private boolean isNeeded(Path entry) throws IOException {
+        if (entry.endsWith(APPLIED)) {
+            return !applied.isEmpty();
+        }
+        boolean isOwn = entry.endsWith(APPLIED + ".tmp")
+                || String.valueOf(entry.getFileName()).matches("(\\d+\\.\\d+\\.\\d+-)?\\d+");
+        return !isOwn
+                || Files.isSameFile(entry, ofProcess)
+                || applied.stream().anyMatch(one -> one.directory().equals(entry));
+    }
+}

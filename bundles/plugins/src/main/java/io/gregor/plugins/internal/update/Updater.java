@@ -1,0 +1,194 @@
+package io.gregor.plugins.internal.update;
+
+import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Updates;
+import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.trial.Trials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import org.osgi.framework.BundleContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs updates and reports them. An update has the deployer thread to itself, so no plugin changes meanwhile. Shared:
+ * any thread calls the public methods; the deployer thread does the rest.
+ */
+public final class Updater implements Updates {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Updater.class);
+    private static final String SUBJECT = "release";
+
+    private final Deployment deployment;
+    private final Trials trials;
+    private final Executor deployer;
+    private final BooleanSupplier isNodeReady;
+    private final UpdateStore store;
+    private final BundleUpdate bundles;
+    private volatile Status status;
+    private volatile String progress = "";
+
+    private interface Target {
+        Distribution find() throws RefusedJarException, IOException;
+    }
+
+    /**
+     * Reads which updates the node has started with.
+     *
+     * @throws RefusedJarException if the node does not run from a complete distribution
+     */
+    public Updater(
+            BundleContext context, Deployment deployment, Trials trials, Executor deployer, BooleanSupplier isNodeReady)
+            throws RefusedJarException, IOException {
+        this.deployment = deployment;
+        this.trials = trials;
+        this.deployer = deployer;
+        this.isNodeReady = isNodeReady;
+        String distribution = String.valueOf(context.getProperty("gregor.dist"));
+        String installed = context.getProperty("gregor.installed");
+        store = new UpdateStore(
+                Path.of(String.valueOf(context.getProperty("gregor.home")), "updates"),
+                Path.of(distribution),
+                Path.of(installed == null ? distribution : installed));
+        bundles = new BundleUpdate(context, deployment, step -> progress = step);
+        status = store.status();
+        deployer.execute(store::tidy);
+    }
+
+    @Override
+    public Status status() {
+        return status;
+    }
+
+    @Override
+    public String progress() {
+        return progress;
+    }
+
+    @Override
+    public Run apply(Path distribution, Order order) {
+        return queue("distribution=" + distribution + ": ", order, () -> {
+            progress = "copying " + distribution;
+            Distribution next = store.fetch(distribution);
+            if (!next.isNewerThan(store.running())) {
+                throw new RefusedJarException(
+                        "its version=" + next.version() + " is not newer",
+                        "update:undo goes back, and so does a restart with an older release after that");
+            }
+            return next;
+        });
+    }
+
+    @Override
+    public Run undo(Order order) {
+        return queue("", order, () -> store.previous()
+                .orElseThrow(() -> new RefusedJarException(
+                        "there is no update to undo", "to go further back, install an older release and restart")));
+    }
+
+    private Run queue(String subject, Order order, Target target) {
+        Run run = new Run(new CompletableFuture<>(), new CompletableFuture<>());
+        deployer.execute(() -> {
+            Outcome outcome = new Outcome(false, "the update has failed unexpectedly; logs/server.log has the cause");
+            try {
+                outcome = attempt(subject, order, target, run);
+            } finally {
+                store.tidy();
+                status = store.status();
+                progress = "";
+                run.changes().complete(List.of());
+                run.outcome().complete(outcome);
+            }
+        });
+        return run;
+    }
+
+    private Outcome attempt(String subject, Order order, Target target, Run run) {
+        try {
+            return update(order, target.find(), run);
+        } catch (RefusedJarException why) {
+            return refused(order, subject + why.reason(), why.advice());
+        } catch (IOException fault) {
+            return refused(order, subject + fault, "check the permissions, and the free space in the home");
+        }
+    }
+
+    private Outcome update(Order order, Distribution next, Run run) throws RefusedJarException, IOException {
+        Distribution running = store.running();
+        long beganMs = deployment.parts().time().hiResClockMs();
+        progress = "comparing " + running.version() + " with " + next.version();
+        UpdatePlan plan = UpdatePlan.between(running, next);
+        run.changes().complete(plan.changes());
+        requirePossible(plan, next.isNewerThan(running));
+        if (next.isNewerThan(running)) {
+            checkSignatures(plan);
+        }
+        if (order.isDryRun()) {
+            return new Outcome(true, "dry run: " + next.version() + " can be taken over, nothing was changed");
+        }
+        bundles.run(plan, order.watch(), () -> store.commit(next));
+        String counts = "bundles=" + plan.changes().size() + " tookMs="
+                + (deployment.parts().time().hiResClockMs() - beganMs);
+        LOGGER.info("release taken over: version={} instead={} {}", next.version(), running.version(), counts);
+        note(order, running, next, "applied: " + counts);
+        return new Outcome(
+                true, "the node runs " + next.version() + " instead of " + running.version() + ": " + counts);
+    }
+
+    private void requirePossible(UpdatePlan plan, boolean isNewer) throws RefusedJarException {
+        List<String> fixed = plan.parts(Way.RESTART);
+        if (!fixed.isEmpty()) {
+            throw new RefusedJarException(
+                    "a restart is needed for part=" + fixed.get(0)
+                            + (fixed.size() > 1 ? " and " + (fixed.size() - 1) + " more" : ""),
+                    isNewer
+                            ? "install the release, run gregor drain, and start the node again"
+                            : "run gregor drain, delete updates/ in the home, and start the node again");
+        }
+        if (!deployment.isStarted() || !isNodeReady.getAsBoolean()) {
+            throw new RefusedJarException("the node is still starting", "wait with gregor status --wait");
+        }
+        if (!trials.shown().isEmpty()) {
+            throw new RefusedJarException(
+                    "plugin=" + trials.shown().get(0).name() + " is on trial",
+                    "end that with plugin:keep or plugin:remove, or wait for its rollout");
+        }
+    }
+
+    /** The other parts have the code that already runs. */
+    private void checkSignatures(UpdatePlan plan) throws RefusedJarException, IOException {
+        for (Change change : plan.changes()) {
+            try {
+                deployment.parts().intake().check(plan.file(change));
+            } catch (RefusedJarException why) {
+                throw BundleUpdate.naming(change.part(), why);
+            }
+        }
+    }
+
+    private Outcome refused(Order order, String reason, String advice) {
+        Distribution running = store.running();
+        if (!order.isDryRun()) {
+            LOGGER.warn("update refused: {}; {}", reason, advice);
+            note(order, running, running, "refused: " + reason);
+        }
+        return new Outcome(false, "the node stays with " + running.version() + ": " + reason + "; " + advice);
+    }
+
+    private void note(Order order, Distribution before, Distribution after, String result) {
+        deployment
+                .parts()
+                .report()
+                .note(
+                        order.who(),
+                        "shell",
+                        Map.of(SUBJECT, before.version().toString()),
+                        Map.of(SUBJECT, after.version().toString()),
+                        result);
+    }
+}

@@ -1,0 +1,118 @@
+package io.gregor.shell;
+
+import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.plugin.Updates.Change;
+import io.gregor.internal.plugin.Updates.Order;
+import io.gregor.internal.plugin.Updates.Release;
+import io.gregor.internal.plugin.Updates.Run;
+import io.gregor.internal.plugin.Updates.Status;
+import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.TrialTerms;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Printable;
+import io.gregor.shell.internal.output.Table;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Descriptor;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** The commands behind {@code gregor update}. Immutable. */
+@Component(service = UpdateCommands.class, immediate = true)
+@ShellScope(
+        scope = "update",
+        function = {"show", "apply", "undo"},
+        example = {"update:show", "update:apply /opt/gregor-0.1.1.tar.gz --dry-run", "update:undo"})
+public final class UpdateCommands {
+    private static final String FOR = "[--for TIME]: how long new handlers are watched, up to 2m; default 5s";
+    private static final String DRY_RUN = "[--dry-run]: only shows what would change, and how";
+    private static final Syntax APPLY = Syntax.of(UpdateCommands.class, "update", "apply");
+    private static final Syntax UNDO = Syntax.of(UpdateCommands.class, "update", "undo");
+    private static final Duration WATCH = Duration.ofSeconds(5);
+    private static final Duration LONGEST_WATCH = Duration.ofMinutes(2);
+    private static final Duration STEP = Duration.ofMillis(200);
+    private static final String LATE = "the update goes on, update:show and change:list show its result";
+    private static final int LABEL_WIDTH = 9;
+
+    private final Updates updates;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public UpdateCommands(@Reference Updates updates) {
+        this.updates = updates;
+    }
+
+    @Descriptor("the release that runs, the one that is installed, and the one that update:undo goes back to")
+    public Details show() {
+        Status status = updates.status();
+        Details details = new Details(LABEL_WIDTH);
+        add(details, "running", status.running());
+        add(details, "installed", status.installed());
+        add(details, "previous", status.previous());
+        return details.add("progress", "progress", Cell.orNone(updates.progress()));
+    }
+
+    private static void add(Details details, String name, @Nullable Release release) {
+        details.line(name, release == null ? Cell.NONE.text() : release.version() + " in " + release.directory())
+                .with(name, release == null ? null : release.version())
+                .with(name + "Directory", release == null ? null : release.directory());
+    }
+
+    @Descriptor("takes over a newer release of Gregor without a restart: all of its changes, or none")
+    @Arguments({"FILE: the release's .tar.gz or folder, with its absolute path on the node's machine", FOR, DRY_RUN})
+    public Details apply(CommandSession session, String... typed) {
+        ParsedArguments words = APPLY.read(typed);
+        Path distribution = Path.of(words.word(0));
+        if (!distribution.isAbsolute()) {
+            throw new IllegalArgumentException(
+                    "FILE=" + distribution + " must be an absolute path, because the node reads it: begin it with /");
+        }
+        return follow(session, updates.apply(distribution, order(session, words)));
+    }
+
+    @Descriptor("goes back to the release before the last update, without a restart")
+    @Arguments({FOR, DRY_RUN})
+    public Details undo(CommandSession session, String... typed) {
+        return follow(session, updates.undo(order(session, UNDO.read(typed))));
+    }
+
+    private static Order order(CommandSession session, ParsedArguments words) {
+        Duration watch = words.has("--for") ? TrialTerms.of(words).duration() : WATCH;
+        if (watch.compareTo(LONGEST_WATCH) > 0) {
+            throw new IllegalArgumentException("--for=" + words.value("--for").orElse("") + " must be at most 2m");
+        }
+        return new Order(Caller.of(session).user(), watch, words.has("--dry-run"));
+    }
+
+    private Details follow(CommandSession session, Run run) {
+        PrintStream console = ProgressWaiter.console(session);
+        ProgressWaiter waiter = new ProgressWaiter(console, () -> Printable.of(updates.progress()), STEP);
+        List<Change> changes = waiter.until(run.changes(), LATE);
+        Table table = new Table("PART", "HOW", "EFFECT");
+        for (Change change : changes) {
+            table.add(
+                    change.part(), change.way().name().toLowerCase(Locale.ROOT).replace('_', ' '), change.effect());
+        }
+        if (!changes.isEmpty()) {
+            console.println(table.text());
+            console.flush();
+        }
+        Outcome outcome = waiter.until(run.outcome(), LATE);
+        if (!outcome.isDone()) {
+            throw new IllegalArgumentException(Printable.of(outcome.text()));
+        }
+        return Details.message(outcome.text()).with("changes", table.data());
+    }
+}

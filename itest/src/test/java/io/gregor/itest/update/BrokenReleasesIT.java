@@ -1,0 +1,153 @@
+package io.gregor.itest.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.RawClient;
+import io.gregor.itest.load.Load;
+import io.gregor.itest.plugins.trial.ProduceActivator;
+import io.gregor.itest.plugins.version.FailingActivator;
+import io.gregor.itest.security.SecuredNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.requests.ListTransactionsRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.Constants;
+
+/** Whatever is wrong with a release, the previous one serves on under load, and one line says why. */
+class BrokenReleasesIT {
+    @TempDir
+    private static Path home;
+
+    private static GregorProcess node;
+    private static Load load;
+    private NextRelease next;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = SecuredNode.start(home).process();
+        Load.createTopics(node);
+        load = Load.start(node.port(), 12, 0);
+    }
+
+    @AfterAll
+    static void stop() {
+        load.close();
+        node.close();
+    }
+
+    /** One bundle of each release is sound, and has to go back with the broken one. */
+    @BeforeEach
+    void makeRelease(@TempDir Path releases) throws Exception {
+        next = NextRelease.in(releases, "9.0.1").changing(List.of("handlers-cluster"));
+    }
+
+    @Test
+    void needsARestart() throws Exception {
+        next.changing(List.of("transport", "internal-api"));
+
+        assertThat(refused("a restart is needed for part=io.gregor.internal-api and 1 more"))
+                .containsPattern("io.gregor.handlers-cluster +live")
+                .containsPattern("io.gregor.transport +restart")
+                .contains("gregor drain");
+    }
+
+    @Test
+    void doesNotResolve() throws Exception {
+        next.changing("quotas", jar -> jar.imports("com.example.nowhere"));
+
+        refused("bundle=io.gregor.quotas: package missing: it needs com.example.nowhere");
+    }
+
+    @Test
+    void handlersThrowWhenStarted() throws Exception {
+        next.activating("handlers-data", FailingActivator.class, jar -> {});
+
+        refused("bundle=io.gregor.handlers-data: its activator threw: java.lang.IllegalStateException: no licence");
+    }
+
+    @Test
+    void laterBundleThrowsAfterTheShellHasChanged() throws Exception {
+        next.changing(List.of("shell")).activating("telemetry", FailingActivator.class, jar -> {});
+
+        refused("bundle=io.gregor.telemetry: its activator threw");
+    }
+
+    @Test
+    void lacksHandlers() throws Exception {
+        next.changing("handlers-data", jar -> jar.header(
+                        "Service-Component", "OSGI-INF/io.gregor.handlers.data.FetchHandler.xml")
+                .header(Constants.REQUIRE_CAPABILITY, "osgi.ee"));
+
+        refused("bundle=io.gregor.handlers-data: it does not serve api.key=0,");
+    }
+
+    @Test
+    void tlsFailsForTheListeners() throws Exception {
+        next.activating("security-tls", FailingLayersActivator.class, jar -> {});
+
+        assertThat(refused("bundle=io.gregor.security-tls: it fails for listener="))
+                .contains("SASL_SSL");
+    }
+
+    @Test
+    void handlerThrows() throws Exception {
+        next.activating(
+                "handlers-data", ProduceActivator.class, jar -> jar.header(ProduceActivator.BEHAVIOUR, "throwing")
+                        .classes(ProduceActivator.Delay.class));
+
+        assertRefused("bundle=io.gregor.handlers-data: its handlers fail: failures=", () -> apply("1m"));
+    }
+
+    @Test
+    void handlerDoesNotRespond() throws Exception {
+        next.activating("handlers-transactions", SilentActivator.class, jar -> {});
+
+        assertRefused("bundle=io.gregor.handlers-transactions: its handlers do not respond: unanswered=1", () -> {
+            CompletableFuture<Finished> update = CompletableFuture.supplyAsync(() -> apply("8s"));
+            await().until(() -> node.shell("update:show").output().contains("watching"));
+            try (RawClient client = RawClient.connect(node.port())) {
+                client.send(new ListTransactionsRequest.Builder(new ListTransactionsRequestData()).build(), 1);
+                return update.join();
+            }
+        });
+    }
+
+    private Finished apply(String watch) {
+        return node.shell("update:apply " + next.directory() + " --for " + watch);
+    }
+
+    private String refused(String reason) throws Exception {
+        return assertRefused(reason, () -> apply("100ms"));
+    }
+
+    private String assertRefused(String reason, Callable<Finished> update) throws Exception {
+        Finished[] reply = new Finished[1];
+        load.during(reason, () -> reply[0] = update.call());
+
+        assertThat(reply[0].status()).isOne();
+        assertThat(reply[0].output().strip().lines())
+                .last()
+                .asString()
+                .startsWith("the node stays with ")
+                .contains(reason);
+        assertThat(node.shell("handler:list").output()).contains("Produce").doesNotContain("9.0.1");
+        assertThat(node.shell("change:list").output()).contains("refused: ");
+        assertThat(home.resolve("updates")).isEmptyDirectory();
+        await().untilAsserted(
+                        () -> assertThat(node.shell("felix:lb -s").output().lines())
+                                .filteredOn(line -> line.contains("io.gregor.")
+                                        && !line.matches(".*handlers-transactions.*9\\.0\\.1.*"))
+                                .allMatch(line -> line.contains("Active") && !line.contains("9.0.1")));
+        return reply[0].output();
+    }
+}

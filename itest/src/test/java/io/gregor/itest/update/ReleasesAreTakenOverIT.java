@@ -1,0 +1,165 @@
+package io.gregor.itest.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.NodeJmx;
+import io.gregor.itest.load.Load;
+import io.gregor.itest.load.RealClients;
+import io.gregor.itest.plugins.RebuiltBundle;
+import io.gregor.itest.security.SecuredNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A running node takes over a release and goes back, and starts with the newer one of the two. */
+class ReleasesAreTakenOverIT {
+    /** {@code -Dgregor.it.updates=50} raises it. */
+    private static final int TIMES = Integer.getInteger("gregor.it.updates", 2);
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(ReleasesAreTakenOverIT.class);
+    private static final int BUSY = 32;
+
+    @TempDir
+    Path home;
+
+    @TempDir
+    Path releases;
+
+    @Test
+    void allLiveBundlesChangeUnderLoadAndLeaveNothingBehind() throws Exception {
+        Path next = NextRelease.in(releases, "9.0.1").changing(NextRelease.LIVE).directory();
+        try (SecuredNode secured =
+                        SecuredNode.start(home, "gregor.http.listeners=http://127.0.0.1:" + GregorProcess.freePort());
+                NodeJmx jmx = NodeJmx.attach(secured.process())) {
+            GregorProcess node = secured.process();
+            Load.createTopics(node);
+            int installed = bundles(node).size();
+            try (Load plain = Load.start(node.port(), BUSY, 0);
+                    Load overTls = Load.start(
+                            secured.port(SecurityProtocol.SASL_SSL),
+                            secured.clients(SecurityProtocol.SASL_SSL, "PLAIN", "alice"),
+                            BUSY,
+                            0);
+                    RealClients clients = RealClients.start(node)) {
+                overTls.awaitBursts(1);
+                Footprint first = null;
+                for (int i = 0; i < TIMES; i++) {
+                    plain.during("update", () -> succeed(node, "update:apply " + next + " --for 500ms"));
+                    assertThat(succeed(node, "handler:list api=Produce")).contains("9.0.1");
+                    await().untilAsserted(() -> assertThat(bundles(node))
+                            .filteredOn(line -> line.contains("Active") && line.contains("9.0.1"))
+                            .hasSameSizeAs(NextRelease.LIVE));
+                    plain.during("undo", () -> succeed(node, "update:undo --for 500ms"));
+                    first = first == null ? Footprint.of(node, jmx) : first;
+                }
+                first.awaitNoGrowth(node, jmx);
+                plain.finish();
+                overTls.finish();
+                clients.finish();
+            }
+
+            await().untilAsserted(() -> assertThat(bundles(node))
+                    .filteredOn(line -> line.contains("Active"))
+                    .hasSize(installed)
+                    .noneMatch(line -> line.contains("9.0.1")));
+            assertThat(bundles(node)).as("stopped by the last change").hasSizeLessThanOrEqualTo(installed + 7);
+            for (String thread : List.of("gregor-shell-acceptor", "gregor-certificates")) {
+                assertThat(jmx.threads(thread)).hasSize(1);
+            }
+            assertThat(home.resolve("updates")).isEmptyDirectory();
+            assertThat(succeed(node, "change:show 1"))
+                    .contains("release", "9.0.1", "bundles=" + NextRelease.LIVE.size());
+            assertThat(node.loggedErrors()).isEmpty();
+        }
+    }
+
+    @Test
+    void startRunsTheNewerOfTheUpdateAndTheInstalledRelease() throws Exception {
+        NextRelease next = NextRelease.in(releases, "9.0.1").changing(List.of("handlers-data"));
+        String archive = next.archive().toString();
+        try (GregorProcess node = GregorProcess.start(home)) {
+            RebuiltBundle.of("handlers-data", "io.gregor.handlers-data", 0)
+                    .drop(home.resolve("deploy"), "fix.jar", "5.0.0");
+            awaitProduceOf(node, "5.0.0");
+
+            Finished updated =
+                    GregorProcess.gregor(releases, "update", archive, "--for", "100ms", "--home", home.toString());
+
+            assertThat(updated.status()).as(updated.output()).isZero();
+            assertThat(updated.output())
+                    .containsPattern("io.gregor.handlers-data +live")
+                    .contains("the node runs 9.0.1");
+            assertThat(succeed(node, "node:show")).containsPattern("version +9.0.1");
+            assertThat(succeed(node, "node:list")).contains("9.0.1");
+            awaitProduceOf(node, "5.0.0");
+            Files.delete(home.resolve("deploy/fix.jar"));
+            awaitProduceOf(node, "9.0.1");
+
+            node.stop();
+            node.restart();
+            awaitProduceOf(node, "9.0.1");
+            assertThat(succeed(node, "update:show"))
+                    .containsPattern("running +9.0.1 in " + home.toRealPath().resolve("updates"))
+                    .contains(" in " + GregorProcess.DISTRIBUTION.toRealPath());
+            succeed(node, "update:undo --for 100ms");
+            assertThat(succeed(node, "handler:list api=Produce")).doesNotContain("9.0.1");
+            succeed(node, "update:apply " + archive + " --for 100ms");
+
+            node.stop();
+            node.launchFrom(next.directory());
+            node.awaitReady();
+            await().untilAsserted(() -> assertThat(home.resolve("updates")).isEmptyDirectory());
+            await().untilAsserted(() ->
+                    assertThat(node.shell("update:undo").output()).contains("there is no update to undo"));
+        }
+    }
+
+    /** What the node holds. The tolerances do not depend on the number of updates. */
+    private record Footprint(long heapBytes, long classes, int threads, long files) {
+        static Footprint of(GregorProcess node, NodeJmx jmx) throws Exception {
+            return new Footprint(
+                    jmx.heapAfterCollection(),
+                    (long) jmx.number("java.lang:type=ClassLoading", "LoadedClassCount"),
+                    jmx.threads("").size(),
+                    node.openFiles());
+        }
+
+        void awaitNoGrowth(GregorProcess node, NodeJmx jmx) {
+            await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                Footprint now = of(node, jmx);
+                LOGGER.info("after the first update and undo: {}; after {}: {}", this, TIMES, now);
+                assertThat(now.heapBytes).isLessThan(heapBytes + 16_000_000);
+                assertThat(now.classes).isLessThan(classes + 400);
+                assertThat(now.threads).isLessThan(threads + 8);
+                assertThat(now.files).isLessThan(files + 8);
+            });
+        }
+    }
+
+    private static void awaitProduceOf(GregorProcess node, String version) {
+        await().ignoreExceptions().untilAsserted(() -> assertThat(succeed(node, "handler:list api=Produce"))
+                .contains(version));
+    }
+
+    private static List<String> bundles(GregorProcess node) {
+        return succeed(node, "felix:lb -s")
+                .lines()
+                .filter(line -> line.contains("io.gregor."))
+                .toList();
+    }
+
+    private static String succeed(GregorProcess node, String command) {
+        Finished reply = node.shell(command);
+        assertThat(reply.status()).as(reply.output()).isZero();
+        return reply.output();
+    }
+}
