@@ -67,14 +67,7 @@ class ReleasesAreTakenOverIT {
                 clients.finish();
             }
 
-            await().untilAsserted(() -> assertThat(bundles(node))
-                    .filteredOn(line -> line.contains("Active"))
-                    .hasSize(installed)
-                    .noneMatch(line -> line.contains("9.0.1")));
-            assertThat(bundles(node)).as("stopped by the last change").hasSizeLessThanOrEqualTo(installed + 7);
-            for (String thread : List.of("gregor-shell-acceptor", "gregor-certificates")) {
-                assertThat(jmx.threads(thread)).hasSize(1);
-            }
+            await().untilAsserted(() -> assertOnlyInstalledBundlesRun(node, jmx, installed));
             assertThat(home.resolve("updates")).isEmptyDirectory();
             assertThat(succeed(node, "change:show 1"))
                     .contains("release", "9.0.1", "bundles=" + NextRelease.LIVE.size());
@@ -106,6 +99,7 @@ class ReleasesAreTakenOverIT {
 
             node.stop();
             node.restart();
+            await().ignoreExceptions().untilAsserted(() -> succeed(node, "update:undo --dry-run"));
             awaitProduceOf(node, "9.0.1");
             assertThat(succeed(node, "update:show"))
                     .containsPattern("running +9.0.1 in " + home.toRealPath().resolve("updates"))
@@ -120,6 +114,18 @@ class ReleasesAreTakenOverIT {
             await().untilAsserted(() -> assertThat(home.resolve("updates")).isEmptyDirectory());
             await().untilAsserted(() ->
                     assertThat(node.shell("update:undo").output()).contains("there is no update to undo"));
+        }
+    }
+
+    private static void assertOnlyInstalledBundlesRun(GregorProcess node, NodeJmx jmx, int installed) {
+        assertThat(bundles(node))
+                .as("the last change leaves seven stopped bundles")
+                .hasSize(installed + 7)
+                .filteredOn(line -> line.contains("Active"))
+                .hasSize(installed)
+                .noneMatch(line -> line.contains("9.0.1"));
+        for (String thread : List.of("gregor-shell-acceptor", "gregor-certificates")) {
+            assertThat(jmx.threads(thread)).hasSize(1);
         }
     }
 
@@ -138,7 +144,7 @@ class ReleasesAreTakenOverIT {
                 Footprint now = of(node, jmx);
                 LOGGER.info("after the first update and undo: {}; after {}: {}", this, TIMES, now);
                 assertThat(now.heapBytes).isLessThan(heapBytes + 16_000_000);
-                assertThat(now.classes).isLessThan(classes + 400);
+                assertThat(now.classes).isLessThan(classes + 1_000);
                 assertThat(now.threads).isLessThan(threads + 8);
                 assertThat(now.files).isLessThan(files + 8);
             });

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,7 @@ public final class Updater implements Updates {
     private static final Logger LOGGER = LoggerFactory.getLogger(Updater.class);
     private static final String SUBJECT = "release";
 
+    private final Bundle framework;
     private final Deployment deployment;
     private final Trials trials;
     private final Executor deployer;
@@ -45,6 +48,7 @@ public final class Updater implements Updates {
     public Updater(
             BundleContext context, Deployment deployment, Trials trials, Executor deployer, BooleanSupplier isNodeReady)
             throws RefusedJarException, IOException {
+        this.framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
         this.deployment = deployment;
         this.trials = trials;
         this.deployer = deployer;
@@ -150,8 +154,8 @@ public final class Updater implements Updates {
                             ? "install the release, run gregor drain, and start the node again"
                             : "run gregor drain, delete updates/ in the home, and start the node again");
         }
-        if (!deployment.isStarted() || !isNodeReady.getAsBoolean()) {
-            throw new RefusedJarException("the node is still starting", "wait with gregor status --wait");
+        if (framework.getState() != Bundle.ACTIVE || !deployment.isStarted() || !isNodeReady.getAsBoolean()) {
+            throw new RefusedJarException("the node is starting or stopping", "wait with gregor status --wait");
         }
         if (!trials.shown().isEmpty()) {
             throw new RefusedJarException(
