@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,24 +22,10 @@ class JarsAreSignedIT {
 
     @Test
     void anUnsignedJarIsRefusedAndASignedOneIsUsed() throws Exception {
-        Path store = home.resolve("keys.p12");
-        tool(
-                "keytool",
-                "-genkeypair",
-                "-alias",
-                "dev",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=dev",
-                "-keystore",
-                store.toString(),
-                "-storepass",
-                "secret");
+        SigningKey key = SigningKey.in(home);
         Path made = ExtensionJars.service("signed", "1.0.0", Authorizer.class, SecretTopicsAuthorizer.class)
                 .writeTo(home.resolve("made.jar"));
-        try (GregorProcess node = GregorProcess.start(
-                home, "gregor.plugin.truststore.location=" + store, "gregor.plugin.truststore.password=secret")) {
+        try (GregorProcess node = GregorProcess.start(home, key.trusted().toArray(String[]::new))) {
             Path there = home.resolve("deploy/guard.jar");
             Files.copy(made, there);
             await().atMost(LIMIT)
@@ -51,7 +35,7 @@ class JarsAreSignedIT {
                             .contains("jarsigner"));
             assertThat(ExtensionJars.described(node, "secret-1")).isEqualTo("UnknownTopicOrPartitionException");
 
-            tool("jarsigner", "-keystore", store.toString(), "-storepass", "secret", made.toString(), "dev");
+            key.sign(made);
             Files.move(made, there, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             await().atMost(LIMIT).untilAsserted(() -> assertThat(ExtensionJars.described(node, "secret-1"))
                     .isEqualTo("TopicAuthorizationException"));
@@ -66,15 +50,5 @@ class JarsAreSignedIT {
             assertThat(node.consoleText())
                     .contains("gregor.plugin.truststore.location=/nowhere/keys.p12 cannot be used as a store");
         }
-    }
-
-    private static void tool(String name, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", name).toString()));
-        command.add("-J-XX:TieredStopAtLevel=1");
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes());
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }

@@ -90,7 +90,7 @@ record NextRelease(Path directory, String version) {
                         .header(Constants.DYNAMICIMPORT_PACKAGE, "org.osgi.framework,io.gregor.api")));
     }
 
-    private Path jarOf(String bundle) throws IOException {
+    Path jarOf(String bundle) throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("bundles"))) {
             return files.filter(file -> file.getFileName().toString().matches(bundle + "-[0-9].*\\.jar"))
                     .findFirst()
