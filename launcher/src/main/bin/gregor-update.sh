@@ -23,13 +23,11 @@ update() {
   take_home "$@"
   local argument previous='' words=() has_distribution=''
   for argument in ${rest[@]+"${rest[@]}"}; do
-    if [[ $argument == -* || $previous == --for || $previous == -o ]]; then
-      words+=("$argument")
-    else
+    if [[ $argument != -* && ! $previous =~ ^(--for|-o|--output)$ ]]; then
       has_distribution=true
       [[ $argument == /* ]] || argument=$PWD/$argument
-      words+=("$argument")
     fi
+    words+=("$argument")
     previous=$argument
   done
   [[ -n $has_distribution ]] || fail "DISTRIBUTION is missing; see gregor update --help" 2

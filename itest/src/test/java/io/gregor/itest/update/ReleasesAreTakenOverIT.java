@@ -84,6 +84,10 @@ class ReleasesAreTakenOverIT {
                     .drop(home.resolve("deploy"), "fix.jar", "5.0.0");
             awaitProduceOf(node, "5.0.0");
 
+            assertThat(GregorProcess.gregor(
+                                    releases, "update", archive, "--dry-run", "--output", "json", "--home=" + home)
+                            .output())
+                    .contains("\"how\":\"live\"");
             Finished updated =
                     GregorProcess.gregor(releases, "update", archive, "--for", "100ms", "--home", home.toString());
 
