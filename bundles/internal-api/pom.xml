@@ -14,7 +14,7 @@
   <properties>
     <!-- Of all packages. Raise its first number with each minor or major release, never with a patch release.
          bnd checks nothing below 1.0.0, so the bundle's own version would not do. -->
-    <internal.packages.version>1.0.0</internal.packages.version>
+    <internal.packages.version>2.0.0</internal.packages.version>
   </properties>
 
   <dependencies>
