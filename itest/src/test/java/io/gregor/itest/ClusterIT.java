@@ -7,6 +7,7 @@ import io.gregor.itest.replication.DrainCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
 import io.gregor.itest.replication.InterBrokerCases;
+import io.gregor.itest.replication.LostLogCases;
 import io.gregor.itest.replication.MembershipCases;
 import io.gregor.itest.replication.MixedClusterCases;
 import io.gregor.itest.replication.ReassignmentCases;
@@ -36,6 +37,9 @@ class ClusterIT {
 
     @Nested
     class Membership extends MembershipCases {}
+
+    @Nested
+    class LostLog extends LostLogCases {}
 
     @Nested
     class Reassignment extends ReassignmentCases {}

@@ -18,6 +18,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
+import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.storage.LogDirectories;
@@ -47,7 +48,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
  * The component that runs the {@link ReplicaManager}. Subscribes to metadata on activation, and registers
- * {@link Replicas}, {@link LogDirMoves} and {@link ReplicationView} once the first image is applied. Owned by DS.
+ * {@link Replicas}, {@link LogDirMoves}, {@link LostRecords} and {@link ReplicationView} once the first image is applied. Owned by DS.
  */
 @Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class BrokerReplicas {
@@ -56,6 +57,7 @@ public final class BrokerReplicas {
     private final DeferredRegistration<Replicas> registration;
     private final DeferredRegistration<LogDirMoves> movesRegistration;
     private final DeferredRegistration<ReplicationView> viewRegistration;
+    private final DeferredRegistration<LostRecords> lossRegistration;
     private final ServiceRegistrations services;
     private final MetadataSubscription subscription;
 
@@ -106,12 +108,15 @@ public final class BrokerReplicas {
         this.subscription =
                 new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas, view));
         this.movesRegistration = new DeferredRegistration<>(context, Role.BROKER, LogDirMoves.class, replicas.moves());
+        this.lossRegistration =
+                new DeferredRegistration<>(context, Role.BROKER, LostRecords.class, replicas.lostRecords());
         this.services = new ServiceRegistrations(context, Role.BROKER);
         services.add(NodeReconfigurable.class, new FollowerSettings(replicas));
         slot.left().ifPresent(replicas::inherit);
         subscription.start(slot.left().map(ReplicasState::image), () -> {
             registration.publish();
             movesRegistration.publish();
+            lossRegistration.publish();
             viewRegistration.publish();
         });
         slot.taken();
@@ -122,6 +127,7 @@ public final class BrokerReplicas {
     public void close() {
         services.close();
         viewRegistration.close();
+        lossRegistration.close();
         movesRegistration.close();
         registration.close();
         subscription.close();

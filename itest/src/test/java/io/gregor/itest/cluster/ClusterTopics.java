@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -92,7 +93,11 @@ public final class ClusterTopics {
                                 partition.leaderId(),
                                 partition.leaderEpoch(),
                                 partition.replicaNodes(),
-                                Set.copyOf(partition.isrNodes()),
+                                // a replica that was copied anew joins a moment before the controller can elect it
+                                partition.isrNodes().stream()
+                                        .filter(id ->
+                                                !partition.offlineReplicas().contains(id))
+                                        .collect(Collectors.toUnmodifiableSet()),
                                 Set.copyOf(Objects.requireNonNullElse(partition.eligibleLeaderReplicas(), List.of()))));
             }
         }

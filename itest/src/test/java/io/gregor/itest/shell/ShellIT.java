@@ -150,6 +150,7 @@ class ShellIT {
                 "queue:show",
                 "quota:list",
                 "reassignment:list",
+                "replica:accept",
                 "replica:list",
                 "replica:show",
                 "shell:complete",

@@ -2,6 +2,7 @@ package io.gregor.internal.handover;
 
 import io.gregor.internal.logs.LogManagerParts;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.storage.IncompleteReplicas;
 import java.util.OptionalLong;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.storage.internals.log.LogManager;
@@ -17,6 +18,7 @@ import org.apache.kafka.storage.internals.log.LogManager;
 public record LogsState(
         LogManagerParts parts,
         LogManager manager,
+        IncompleteReplicas incomplete,
         OptionalLong previousBrokerEpoch,
         long brokerEpoch,
         NodeConfig config,

@@ -111,6 +111,18 @@ public record LogManagerParts(
                     }
 
                     @Override
+                    public void checkpointLogRecoveryOffsets() {
+                        checkpointStartOffsetsFirst(this);
+                        super.checkpointLogRecoveryOffsets();
+                    }
+
+                    @Override
+                    public void checkpointRecoveryOffsetsInDir(File directory) {
+                        checkpointStartOffsetsFirst(this);
+                        super.checkpointRecoveryOffsetsInDir(directory);
+                    }
+
+                    @Override
                     public void replaceCurrentWithFutureLog(TopicPartition partition) throws IOException {
                         try {
                             super.replaceCurrentWithFutureLog(partition);
@@ -120,6 +132,18 @@ public record LogManagerParts(
                     }
                 });
         return Objects.requireNonNull(made.get());
+    }
+
+    /**
+     * DeleteRecords raises a recovery point to the log start offset, without a sync. If a power failure took those records
+     * and no checkpoint had the start offset, the next start would conclude that somebody has deleted segments.
+     */
+    private static void checkpointStartOffsetsFirst(LogManager manager) {
+        if (manager.allLogs().stream()
+                .anyMatch(log -> log.recoveryPoint() == log.logStartOffset()
+                        && log.recoveryPoint() > log.activeSegment().baseOffset())) {
+            manager.checkpointLogStartOffsets();
+        }
     }
 
     /** Returns the partitions that were loaded with a future log in another directory. */

@@ -11,6 +11,9 @@ public interface Logs {
     /** Kafka's log manager, started. */
     LogManager manager();
 
+    /** The replicas that have lost records. Loading the logs has found them. */
+    IncompleteReplicas incomplete();
+
     /** The per-topic metrics that appends and reads update. */
     BrokerTopicStats topicStats();
 

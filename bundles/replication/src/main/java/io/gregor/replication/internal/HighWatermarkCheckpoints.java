@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.checkpoint.LazyOffsetCheckpoints;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpointFile;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpoints;
@@ -29,16 +31,20 @@ import org.slf4j.LoggerFactory;
 final class HighWatermarkCheckpoints {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.HighWatermarks");
     private static final String FILE_NAME = "replication-offset-checkpoint";
+    private static final String TASK = "highwatermark-checkpoint";
 
     private final Partitions partitions;
+    private final Scheduler scheduler;
     private final Map<String, OffsetCheckpointFile> files = new ConcurrentHashMap<>();
     private final Object writing = new Object();
+    private volatile @Nullable ScheduledFuture<?> periodic;
 
     @GuardedBy("writing")
     private final Map<String, Map<TopicPartition, Long>> written = new HashMap<>();
 
     HighWatermarkCheckpoints(Logs logs, Partitions partitions) {
         this.partitions = partitions;
+        this.scheduler = logs.scheduler();
         for (File directory : logs.manager().liveLogDirs()) {
             try {
                 files.put(
@@ -54,6 +60,30 @@ final class HighWatermarkCheckpoints {
     /** The checkpointed high watermarks. Each file is read on first use. */
     OffsetCheckpoints stored() {
         return new LazyOffsetCheckpoints(files);
+    }
+
+    /** Starts to write. Call it when the partitions have restored their high watermarks. */
+    void start(long intervalMs) {
+        periodic = scheduler.schedule(TASK, this::write, 0, intervalMs);
+    }
+
+    /** Writes on another thread, if writing has started. */
+    void writeSoon() {
+        if (periodic != null) {
+            var unused = scheduler.scheduleOnce(TASK, this::write);
+        }
+    }
+
+    /** Writes for the last time, if writing has started. */
+    void close() {
+        ScheduledFuture<?> task = periodic;
+        if (task != null) {
+            task.cancel(false);
+            synchronized (writing) {
+                write();
+                files.clear();
+            }
+        }
     }
 
     /** Writes the high watermarks of all partitions. Reads them under the lock, so older ones never replace newer. */

@@ -3,6 +3,7 @@ package io.gregor.replication.internal;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.handover.ReplicasState;
 import io.gregor.internal.metadata.MovedReplicas;
+import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.replication.internal.fetcher.FetcherConfig;
 import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
@@ -16,8 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,10 +58,14 @@ final class LeadershipChanges implements AutoCloseable {
     private final ReplicaFetcherManager fetchers;
     private final ReplicaMetrics metrics;
     private final @Nullable RemoteLogNotifier remote;
+    private final LogDeletions deletions;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
     private final LogAdmission admission;
+
+    @GuardedBy("lock")
+    private final IncompleteLogs incomplete;
 
     @GuardedBy("lock")
     private boolean isFirstDelta = true;
@@ -81,6 +86,8 @@ final class LeadershipChanges implements AutoCloseable {
         this.fetchers = fetchers;
         this.metrics = metrics;
         this.admission = new LogAdmission(broker.logs().manager());
+        this.incomplete = new IncompleteLogs(broker.id(), broker.logs().incomplete(), assignments);
+        this.deletions = new LogDeletions(broker.logs(), highWatermarks);
         this.remote = broker.remote() == null
                 ? null
                 : new RemoteLogNotifier(broker.remote().manager());
@@ -94,10 +101,11 @@ final class LeadershipChanges implements AutoCloseable {
         synchronized (lock) {
             if (isFirstDelta) {
                 isFirstDelta = false;
-                deleteLogs(unassignedLogs(changes));
+                deletions.deleteUnassigned(changes);
             }
             delete(changes.deletes(), delta);
             admission.decide(changes);
+            incomplete.decide(changes);
             if (!changes.leaders().isEmpty() || !changes.followers().isEmpty()) {
                 OffsetCheckpoints checkpoints = highWatermarks.stored();
                 for (Map.Entry<TopicPartition, PartitionInfo> led :
@@ -143,9 +151,20 @@ final class LeadershipChanges implements AutoCloseable {
     void admitWaiting(Supplier<MetadataImage> applied) {
         synchronized (lock) {
             if (admission.hasRoomAgain()) {
-                apply(admission.repetition(partitions.all(), applied.get()));
+                repeat(admission::isWaiting, applied.get());
             }
         }
+    }
+
+    /** Lets incomplete replicas take their roles with the records that they have. */
+    void acceptLoss(Supplier<List<IncompleteReplicas.Replica>> chosen, String user, Supplier<MetadataImage> applied) {
+        synchronized (lock) {
+            repeat(incomplete.accept(chosen.get(), user)::contains, applied.get());
+        }
+    }
+
+    private void repeat(Predicate<TopicPartition> chosen, MetadataImage image) {
+        apply(Repetition.of(partitions.all().stream().filter(one -> chosen.test(one.topicPartition())), image));
     }
 
     /** Called after a broker's registration has changed: a leader may have a new address. */
@@ -190,7 +209,7 @@ final class LeadershipChanges implements AutoCloseable {
             LocalReplicaChanges changes,
             OffsetCheckpoints checkpoints) {
         Partition partition = findOrCreate(topicPartition, change.topicId());
-        if (partition == null || waitsForRoom(partition, change)) {
+        if (partition == null || waits(partition, change)) {
             return;
         }
         boolean isNew = partition.log() == null;
@@ -209,7 +228,7 @@ final class LeadershipChanges implements AutoCloseable {
             LocalReplicaChanges changes,
             OffsetCheckpoints checkpoints) {
         Partition partition = findOrCreate(topicPartition, change.topicId());
-        if (partition == null || waitsForRoom(partition, change)) {
+        if (partition == null || waits(partition, change)) {
             return;
         }
         boolean isNew = partition.log() == null;
@@ -226,8 +245,9 @@ final class LeadershipChanges implements AutoCloseable {
     }
 
     @GuardedBy("lock")
-    private boolean waitsForRoom(Partition partition, PartitionInfo change) {
-        boolean waits = admission.isWaiting(partition.topicPartition());
+    private boolean waits(Partition partition, PartitionInfo change) {
+        boolean waits =
+                admission.isWaiting(partition.topicPartition()) || incomplete.isWaiting(partition, change.partition());
         if (waits) {
             partition.markFailed(change.partition().leaderEpoch);
         }
@@ -310,31 +330,10 @@ final class LeadershipChanges implements AutoCloseable {
             }
         }
         partitions.absent(topics, false).forEach(broker.logs().topicStats()::removeMetrics);
-        deleteLogs(deleted);
+        deletions.delete(deleted);
         if (remote != null) {
             remote.stop(tiered);
         }
-    }
-
-    /** The first delta has all replicas, but not the deletions since the image with which the logs were loaded. */
-    private Set<TopicPartition> unassignedLogs(LocalReplicaChanges all) {
-        return broker.logs().manager().allLogs().stream()
-                .filter(log -> {
-                    PartitionInfo assigned = all.leaders()
-                            .getOrDefault(log.topicPartition(), all.followers().get(log.topicPartition()));
-                    return assigned == null || !log.topicId().equals(Optional.of(assigned.topicId()));
-                })
-                .map(UnifiedLog::topicPartition)
-                .collect(Collectors.toSet());
-    }
-
-    private void deleteLogs(Set<TopicPartition> deleted) {
-        broker.logs()
-                .manager()
-                .asyncDelete(
-                        new HashSet<>(deleted),
-                        false,
-                        (partition, fault) -> LOGGER.error("log could not be deleted: partition={}", partition, fault));
     }
 
     @Override

@@ -1,23 +1,13 @@
 package io.gregor.replication.internal;
 
 import io.gregor.internal.storage.LogRoom;
-import io.gregor.replication.internal.partition.Partition;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.metadata.PartitionRecord;
-import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.image.LocalReplicaChanges;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.image.TopicImage;
-import org.apache.kafka.image.TopicsDelta;
-import org.apache.kafka.image.TopicsImage;
-import org.apache.kafka.image.writer.ImageWriterOptions;
-import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.storage.internals.log.LogManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,25 +57,5 @@ final class LogAdmission {
     /** Whether a waiting partition would now get its log. */
     boolean hasRoomAgain() {
         return !waiting.isEmpty() && LogRoom.beside(logs).logs() > 0;
-    }
-
-    /** A change that creates the waiting ones of these partitions again, as the image has them. */
-    TopicsDelta repetition(Collection<Partition> partitions, MetadataImage image) {
-        TopicsDelta delta = new TopicsDelta(TopicsImage.EMPTY);
-        ImageWriterOptions options = new ImageWriterOptions.Builder(image).build();
-        for (Partition partition : partitions) {
-            int index = partition.topicPartition().partition();
-            TopicImage topic = image.topics().getTopic(partition.topicId());
-            PartitionRegistration state =
-                    topic == null ? null : topic.partitions().get(index);
-            if (topic != null && state != null && isWaiting(partition.topicPartition())) {
-                if (delta.changedTopic(topic.id()) == null) {
-                    delta.replay(new TopicRecord().setTopicId(topic.id()).setName(topic.name()));
-                }
-                delta.replay((PartitionRecord)
-                        state.toRecord(topic.id(), index, options).message());
-            }
-        }
-        return delta;
     }
 }

@@ -5,6 +5,7 @@ import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
+import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.FoundOffset;
@@ -33,6 +34,7 @@ import io.gregor.replication.internal.request.OffsetLookup;
 import io.gregor.replication.internal.request.PartitionQueries;
 import io.gregor.replication.internal.request.RecordAppender;
 import io.gregor.replication.internal.request.RecordDeleter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +88,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final HighWatermarkCheckpoints highWatermarks;
     private final DirectoryAssignments assignments;
     private final IsrUpdater isrUpdater;
+    private final FollowerChecks followerChecks;
     private final DirectoryMoves moves;
     private final ReplicaFetcherManager fetchers;
     private final LeadershipChanges changes;
@@ -98,8 +101,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final FetchManager sessions;
     private final Runnable failureWatch;
     private final long checkpointIntervalMs;
-    private @Nullable ScheduledFuture<?> checkpointing;
-    private @Nullable ScheduledFuture<?> lagWatch;
+    private final List<ScheduledFuture<?>> tasks = new ArrayList<>();
 
     /** Reads the settings; has no partitions until {@link #apply}. */
     public ReplicaManager(
@@ -142,6 +144,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         changes = new LeadershipChanges(broker, partitions, highWatermarks, assignments, moves, fetchers, metrics);
         appender = new RecordAppender(broker, partitions);
         isrUpdater = new IsrUpdater(broker, channels, brokerEpoch, metrics);
+        followerChecks = new FollowerChecks(partitions, isrUpdater);
         reader = new FetchReader(
                 broker,
                 partitions,
@@ -169,7 +172,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     /** Called after a broker's registration has changed. */
     void brokersChanged() {
         changes.brokersChanged();
-        partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
+        followerChecks.advanceHighWatermarks();
     }
 
     /** Applies new settings to the replica fetchers. */
@@ -180,6 +183,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     /** Moves between the log directories. */
     public LogDirMoves moves() {
         return moves;
+    }
+
+    /** The operator's decisions on replicas that have lost records. */
+    public LostRecords lostRecords() {
+        return new LossDecisions(broker.id(), broker.logs().incomplete(), changes, metadata::currentImage);
     }
 
     /** Applies a topics delta to this broker's partitions. */
@@ -194,7 +202,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     /** Called after the log configuration of these topics has changed. */
     public void settingsChanged(Set<String> topics) {
         changes.settingsChanged(topics);
-        partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
+        followerChecks.advanceHighWatermarks();
     }
 
     /**
@@ -203,38 +211,35 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
      */
     public void start() {
         partitions.all().forEach(isrUpdater::resubmit);
-        lagWatch = broker.logs()
-                .scheduler()
-                .schedule("isr-expiration", this::checkFollowers, broker.maxLagMs() / 2, broker.maxLagMs() / 2);
-        checkpointing = broker.logs()
-                .scheduler()
-                .schedule("highwatermark-checkpoint", highWatermarks::write, 0, checkpointIntervalMs);
+        everyHalfLagTime("isr-expiration", this::checkFollowers);
+        // a task of its own, since it waits while a metadata change creates logs
+        everyHalfLagTime("log-admission", this::admitWaiting);
+        highWatermarks.start(checkpointIntervalMs);
+    }
+
+    private void everyHalfLagTime(String name, Runnable task) {
+        tasks.add(broker.logs().scheduler().schedule(name, task, broker.maxLagMs() / 2, broker.maxLagMs() / 2));
     }
 
     void checkFollowers() {
-        partitions.all().forEach(isrUpdater::maybeShrinkIsr);
-        partitions.all().forEach(isrUpdater::maybeAdvanceHighWatermark);
+        followerChecks.shrinkIsrs();
         followerFetches.dropUnused();
+    }
+
+    void admitWaiting() {
         changes.admitWaiting(metadata::currentImage);
     }
 
     @Override
     public void close() {
         failureWatch.run();
-        if (lagWatch != null) {
-            lagWatch.cancel(false);
-        }
+        tasks.forEach(task -> task.cancel(false));
         isrUpdater.close();
-        if (checkpointing != null) {
-            checkpointing.cancel(false);
-        }
         moves.close();
         assignments.close();
         changes.close();
         broker.purgatories().close();
-        if (checkpointing != null) {
-            highWatermarks.write();
-        }
+        highWatermarks.close();
         for (Partition partition : partitions.all()) {
             metrics.remove(partition.topicPartition());
         }
@@ -366,7 +371,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     @Override
     public Optional<UnifiedLog> log(TopicPartition topicPartition) {
         Partition partition = partitions.online(topicPartition);
-        return partition == null ? Optional.empty() : Optional.ofNullable(partition.log());
+        return partition == null || partition.hasFailed() ? Optional.empty() : partition.unifiedLog();
     }
 
     @Override

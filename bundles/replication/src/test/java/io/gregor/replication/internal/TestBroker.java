@@ -7,6 +7,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
+import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.fetcher.LeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
@@ -79,6 +80,7 @@ final class TestBroker implements AutoCloseable {
     private final BrokerTopicStats stats;
     private final LogDirFailureChannel failures = new LogDirFailureChannel(2);
     private final LogManager manager;
+    private final IncompleteReplicas incomplete;
     final Queue<ControllerRequest> toController = new ConcurrentLinkedQueue<>();
     final ReplicaManager replicas;
     final SkippingClock clock = new SkippingClock();
@@ -102,6 +104,7 @@ final class TestBroker implements AutoCloseable {
         lines.put("log.dirs", directories.stream().map(File::getPath).collect(Collectors.joining(",")));
         NodeConfig config = FakeNodeConfig.of(lines);
         boolean isTiered = new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled();
+        incomplete = new IncompleteReplicas(config.metadataLogDir());
         stats = new BrokerTopicStats(isTiered);
         manager = TestLogs.manager(directories, metadata, scheduler, stats, failures, isTiered);
         MetadataDelta delta = delta(records);
@@ -187,6 +190,11 @@ final class TestBroker implements AutoCloseable {
             @Override
             public LogManager manager() {
                 return manager;
+            }
+
+            @Override
+            public IncompleteReplicas incomplete() {
+                return incomplete;
             }
 
             @Override

@@ -31,15 +31,15 @@ import org.slf4j.LoggerFactory;
  */
 record DirectoryInspection(Path directory, TopicsImage topics) {
     private static final Logger LOGGER = LoggerFactory.getLogger(DirectoryInspection.class);
-    private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
+    private static final String RECOVERY_POINTS = StoredLogs.RECOVERY_POINTS;
 
     /** Without these the broker only repeats work: recovery, replication and cleaning. */
     private static final List<String> REBUILT_CHECKPOINTS =
-            List.of(RECOVERY_POINTS, "replication-offset-checkpoint", "cleaner-offset-checkpoint");
+            List.of(RECOVERY_POINTS, StoredLogs.HIGH_WATERMARKS, StoredLogs.CLEANED_OFFSETS);
 
     /** The node's own folders, which the log manager skips. */
     private static final Set<String> RESERVED =
-            Set.of(UnifiedLog.logDirName(Topic.CLUSTER_METADATA_TOPIC_PARTITION), "remote-log-index-cache");
+            Set.of(UnifiedLog.logDirName(Topic.CLUSTER_METADATA_TOPIC_PARTITION), StoredLogs.REMOTE_INDEXES);
 
     /**
      * Returns the names of the folders that must not be loaded.
@@ -65,7 +65,7 @@ record DirectoryInspection(Path directory, TopicsImage topics) {
 
     private void checkCheckpoints() throws IOException {
         SmallFiles.requireIntact(
-                directory.resolve("log-start-offset-checkpoint"),
+                directory.resolve(StoredLogs.START_OFFSETS),
                 SmallFiles::parseOffsets,
                 "restore it from a backup, or delete it; records that DeleteRecords has removed"
                         + " may then be readable again");
@@ -94,7 +94,7 @@ record DirectoryInspection(Path directory, TopicsImage topics) {
             return true;
         }
         try {
-            if (isFuture || name.endsWith("-delete") || name.endsWith("-stray")) {
+            if (isFuture || name.endsWith("-delete")) {
                 checkLeftover(folder);
                 return true;
             }

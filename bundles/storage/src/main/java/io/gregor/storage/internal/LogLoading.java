@@ -1,16 +1,20 @@
 package io.gregor.storage.internal;
 
-import java.io.File;
+import io.gregor.internal.storage.IncompleteReplicas;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.DirectoryId;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.slf4j.Logger;
@@ -18,15 +22,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads the logs at broker startup. Logs that the metadata does not assign to this broker are marked as stray. A
- * directory move that a crash interrupted is either completed or left to be resumed. Immutable. Used once, by the
+ * directory move that a crash interrupted is either completed or left to be resumed. Replicas that have lost records are noted. Immutable. Used once, by the
  * metadata loader thread.
  */
-record LogLoading(int nodeId, TopicsImage topics, LogManager manager) {
+record LogLoading(int nodeId, TopicsImage topics, LogManager manager, IncompleteReplicas incomplete) {
     private static final Logger LOGGER = LoggerFactory.getLogger(LogLoading.class);
 
     void load() throws Exception {
-        InterruptedSwaps.repair(List.copyOf(manager.liveLogDirs()), this::isAssigned);
+        Map<TopicIdPartition, Uuid> assigned = assigned();
+        List<StoredLogs> stored = manager.liveLogDirs().stream()
+                .map(directory -> new StoredLogs(
+                        directory,
+                        manager.directoryId(directory.getAbsolutePath()).orElse(DirectoryId.LOST)))
+                .toList();
+        assigned.forEach((partition, directory) -> DuplicateLogs.setAside(partition, directory, stored));
+        LossSurvey losses = new LossSurvey(assigned, stored, manager, incomplete);
+        losses.beforeLoading();
+        stored.forEach(directory -> directory.dropStaleCheckpoints(assigned::containsKey));
         manager.startup(topics.topicsByName().keySet(), this::isStray);
+        losses.afterLoading();
         Set<TopicPartition> moving = moving();
         manager.recoverAbandonedFutureLogs(nodeId, this::directoryOfAbandoned);
         moving.removeAll(moving());
@@ -71,22 +85,16 @@ record LogLoading(int nodeId, TopicsImage topics, LogManager manager) {
         return isHere ? DirectoryId.UNASSIGNED : registration.directory(broker);
     }
 
-    private boolean isAssigned(TopicPartition partition, File logDirectory) {
-        TopicImage topic = topics.getTopic(partition.topic());
-        PartitionRegistration registration =
-                topic == null ? null : topic.partitions().get(partition.partition());
-        return registration != null
-                && manager.directoryId(logDirectory.getAbsolutePath())
-                        .filter(id -> isDirectory(registration, id))
-                        .isPresent();
-    }
-
-    private boolean isDirectory(PartitionRegistration registration, Uuid id) {
-        for (int replica : registration.replicas) {
-            if (replica == nodeId) {
-                return registration.directory(nodeId).equals(id);
-            }
+    /** This broker's replicas, each with the directory that the metadata names. */
+    private Map<TopicIdPartition, Uuid> assigned() {
+        Map<TopicIdPartition, Uuid> assigned = new HashMap<>();
+        for (TopicImage topic : topics.topicsById().values()) {
+            topic.partitions().forEach((index, registration) -> {
+                if (Replicas.contains(registration.replicas, nodeId)) {
+                    assigned.put(new TopicIdPartition(topic.id(), index, topic.name()), registration.directory(nodeId));
+                }
+            });
         }
-        return false;
+        return assigned;
     }
 }

@@ -8,6 +8,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.DiskAccess;
+import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.StorageFaultException;
@@ -44,6 +45,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     private final int nodeId;
     private final boolean remoteStorage;
     private final LogManagerParts parts;
+    private final IncompleteReplicas incomplete;
     private final DirectoryFailures failures;
     private final LogManager manager;
     private final CordonedDirectories cordoned;
@@ -78,6 +80,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
         remoteStorage = new RemoteLogManagerConfig(node.values()).isRemoteStorageSystemEnabled();
         parts = state.parts();
         manager = state.manager();
+        incomplete = state.incomplete();
         previousBrokerEpoch = state.previousBrokerEpoch();
         brokerEpoch = state.brokerEpoch();
         isLoaded = isInherited;
@@ -89,11 +92,18 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
 
     private static LogsState opened(NodeConfig node, NodeIdentity identity, ConfigRepository configs, Time time)
             throws IOException {
+        IncompleteReplicas incomplete = new IncompleteReplicas(node.metadataLogDir());
         LogManagerParts parts = LogManagerParts.of(node);
         LogManager manager = parts.open(node, identity, configs, time);
         // Loading the logs deletes these files, and can begin before the broker registers.
         return new LogsState(
-                parts, manager, manager.readBrokerEpochFromCleanShutdownFiles(), -1, node, MetadataImage.EMPTY);
+                parts,
+                manager,
+                incomplete,
+                manager.readBrokerEpochFromCleanShutdownFiles(),
+                -1,
+                node,
+                MetadataImage.EMPTY);
     }
 
     /** Handles directory failures again, also those that were reported since the predecessor left. */
@@ -104,7 +114,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     /** Stops handling directory failures, and returns what a successor needs. {@link #close} may still follow. */
     public LogsState leave(MetadataImage applied) {
         failures.close();
-        return new LogsState(parts, manager, previousBrokerEpoch, brokerEpoch, settings.current(), applied);
+        return new LogsState(parts, manager, incomplete, previousBrokerEpoch, brokerEpoch, settings.current(), applied);
     }
 
     /**
@@ -120,7 +130,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
                 .filter(directory -> manager.isLogDirOnline(directory.getAbsolutePath()))
                 .forEach(directory -> inspect(directory, image));
         try {
-            new LogLoading(nodeId, image.topics(), manager).load();
+            new LogLoading(nodeId, image.topics(), manager, incomplete).load();
         } catch (Exception | InternalError fault) {
             // The fault does not say which directory it came from. A probe finds a disk that has filled up meanwhile.
             manager.liveLogDirs().forEach(directory -> DiskAccess.requireWritable(directory.toPath()));
@@ -257,6 +267,11 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     @Override
     public LogManager manager() {
         return manager;
+    }
+
+    @Override
+    public IncompleteReplicas incomplete() {
+        return incomplete;
     }
 
     @Override

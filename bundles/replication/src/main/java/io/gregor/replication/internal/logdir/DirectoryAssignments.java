@@ -6,10 +6,12 @@ import io.gregor.internal.storage.Logs;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.AssignmentsManager;
+import org.apache.kafka.server.common.MetadataVersion;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
 import org.apache.kafka.server.common.TopicIdPartition;
 import org.apache.kafka.server.metrics.KafkaMetricsGroup;
@@ -63,12 +65,33 @@ public final class DirectoryAssignments implements AutoCloseable {
             UnifiedLog log = logs.getLog(partition.topicPartition()).orElse(null);
             Uuid actual = log == null ? null : logs.directoryId(log.parentDir()).orElse(null);
             if (actual != null && !actual.equals(directory)) {
-                sendAssignment(
-                        new TopicIdPartition(partition.topicId(), partition.partition()),
-                        actual,
-                        "Applying metadata delta",
-                        () -> {});
+                TopicIdPartition id = new TopicIdPartition(partition.topicId(), partition.partition());
+                // The controller elects by the previous directory, so a replica that was offline needs a second
+                // request.
+                Runnable elect = isOnline(directory) ? () -> {} : () -> report(id, actual, () -> {});
+                report(id, actual, elect);
             }
+        }
+    }
+
+    /** Makes the controller pass over this replica in elections, unless its assigned directory has that effect. */
+    public void reportLost(org.apache.kafka.common.TopicIdPartition partition, Uuid assigned) {
+        if (isOnline(assigned)) {
+            report(new TopicIdPartition(partition.topicId(), partition.partition()), DirectoryId.LOST, () -> {});
+        }
+    }
+
+    private boolean isOnline(Uuid directory) {
+        return DirectoryId.reserved(directory) ? !directory.equals(DirectoryId.LOST) : logs.onlineLogDirId(directory);
+    }
+
+    private void report(TopicIdPartition partition, Uuid directory, Runnable onConfirmed) {
+        if (image.get()
+                .features()
+                .metadataVersion()
+                .filter(MetadataVersion::isDirectoryAssignmentSupported)
+                .isPresent()) {
+            sendAssignment(partition, directory, "Applying metadata delta", onConfirmed);
         }
     }
 

@@ -22,7 +22,7 @@ record PartitionLogOpener(BrokerContext broker, TopicPartition topicPartition, U
      */
     UnifiedLog open(boolean isNew, OffsetCheckpoints checkpoints, Uuid directory, LogOffsetsListener listener) {
         LogManager manager = broker.logs().manager();
-        if (!mayBeIn(directory, manager)) {
+        if (manager.getLog(topicPartition).isEmpty() && !mayBeIn(directory, manager)) {
             throw new KafkaStorageException("log of partition=" + topicPartition + " is not available on broker "
                     + broker.id() + ": it may be in an offline directory");
         }

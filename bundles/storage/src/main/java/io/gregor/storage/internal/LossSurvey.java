@@ -1,0 +1,79 @@
+package io.gregor.storage.internal;
+
+import io.gregor.internal.storage.IncompleteReplicas;
+import io.gregor.internal.storage.IncompleteReplicas.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.apache.kafka.common.DirectoryId;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.storage.internals.log.LogManager;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+
+/**
+ * Finds the replicas that start with fewer records than they had, and those that have them back. Immutable. Used once,
+ * by the metadata loader thread.
+ *
+ * @param assigned this broker's replicas, each with the directory that the metadata names
+ */
+record LossSurvey(
+        Map<TopicIdPartition, Uuid> assigned,
+        List<StoredLogs> directories,
+        LogManager manager,
+        IncompleteReplicas incomplete) {
+    /** Notes the logs that are gone. */
+    void beforeLoading() {
+        List<Replica> missing = new ArrayList<>();
+        assigned.forEach((id, directory) -> {
+            if (directories.stream().anyMatch(one -> one.hasCurrent(id))) {
+                return;
+            }
+            if (directories.stream().anyMatch(one -> one.id().equals(directory) && one.hasFuture(id))) {
+                missing.add(new Replica(id, Replica.COPYING));
+            } else if (incomplete.find(id).isEmpty()) {
+                endOfMissing(id, directory).ifPresent(end -> missing.add(new Replica(id, end)));
+            }
+        });
+        incomplete.update(
+                missing,
+                incomplete.all().stream()
+                        .map(Replica::id)
+                        .filter(id -> !assigned.containsKey(id))
+                        .toList());
+    }
+
+    /** Empty if the log may be in a failed directory, or if it is still to be created. */
+    private OptionalLong endOfMissing(TopicIdPartition id, Uuid directory) {
+        boolean isElsewhere = !DirectoryId.isOnline(
+                directory, manager.directoryIds().values().stream().sorted().toList());
+        if (isElsewhere && manager.hasOfflineLogDirs()) {
+            return OptionalLong.empty();
+        }
+        long end = directories.stream().mapToLong(one -> one.endOfMissing(id)).reduce(0, Math::max);
+        return end > 0 || isElsewhere ? OptionalLong.of(end) : OptionalLong.empty();
+    }
+
+    /** Notes the logs that end below their recovery point, and forgets those that the operator has put back. */
+    void afterLoading() {
+        List<Replica> cut = new ArrayList<>();
+        List<TopicIdPartition> whole = new ArrayList<>();
+        for (TopicIdPartition id : assigned.keySet()) {
+            UnifiedLog log = manager.getLog(id.topicPartition()).orElse(null);
+            long wanted = incomplete.find(id).map(Replica::endOffset).orElse(0L);
+            if (log == null || wanted == Replica.COPYING) {
+                continue;
+            }
+            for (StoredLogs directory : directories) {
+                wanted = directory.hasCurrent(id) ? Math.max(wanted, directory.recoveryPoint(id)) : wanted;
+            }
+            if (log.logEndOffset() < wanted) {
+                cut.add(new Replica(id, wanted));
+            } else {
+                whole.add(id);
+            }
+        }
+        incomplete.update(cut, whole);
+    }
+}

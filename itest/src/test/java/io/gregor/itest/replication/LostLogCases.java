@@ -1,0 +1,69 @@
+package io.gregor.itest.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.SharedCluster;
+import io.gregor.itest.cluster.Cluster;
+import io.gregor.itest.cluster.ClusterClients;
+import io.gregor.itest.cluster.ClusterTopics;
+import io.gregor.itest.cluster.ReplicaLogs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+
+/** An operator deletes files on the broker that was stopped last. */
+public class LostLogCases {
+    private static final int RECORDS = 1_500;
+
+    private final Cluster cluster = SharedCluster.borrow();
+    private final ClusterTopics topics = cluster.topics();
+    private final ClusterClients clients = cluster.clients();
+    private final ReplicaLogs logs = cluster.logs();
+
+    @Test
+    void aReplicaThatHasLostRecordsDoesNotLeadUntilItHasCopiedThem() throws IOException {
+        TopicPartition noFolder = topics.create("lost-folder", List.of(3, 1), "min.insync.replicas=2");
+        TopicPartition noTail =
+                topics.create("lost-tail", List.of(3, 1), "min.insync.replicas=2", "segment.bytes=1048576");
+        TopicPartition noneEligible = topics.create("lost-alone", List.of(3, 1), "min.insync.replicas=1");
+        List<TopicPartition> all = List.of(noFolder, noTail, noneEligible);
+        all.forEach(partition -> clients.write(partition, Values.range(0, RECORDS)));
+        cluster.pause(1);
+        cluster.awaitFenced(1);
+        assertThat(cluster.stop(3)).isEqualTo(Cluster.STOPPED);
+        Utils.delete(logs.directory(3, noFolder).orElseThrow().toFile());
+        Utils.delete(logs.directory(3, noneEligible).orElseThrow().toFile());
+        Files.delete(lastSegment(noTail));
+
+        cluster.restart(3);
+
+        all.forEach(partition -> topics.awaitState(partition, state -> state.leader() == -1));
+        cluster.resume(1);
+        topics.awaitFullIsr(noFolder);
+        topics.awaitFullIsr(noTail);
+        assertThat(topics.state(noneEligible).leader()).isEqualTo(-1);
+        assertThat(cluster.shell(3, "replica:accept --all").output()).contains("lost-alone-0", "offset=" + RECORDS);
+        topics.elect(ElectionType.UNCLEAN, noneEligible);
+        for (TopicPartition partition : all) {
+            topics.awaitFullIsr(partition);
+            logs.assertSame(partition);
+            topics.moveLeader(partition, 3);
+            Values.assertRange(clients.read(partition), 0, RECORDS);
+        }
+    }
+
+    private Path lastSegment(TopicPartition partition) throws IOException {
+        try (Stream<Path> files = Files.list(logs.directory(3, partition).orElseThrow())) {
+            return files.filter(file -> file.toString().endsWith(".log"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+    }
+}
