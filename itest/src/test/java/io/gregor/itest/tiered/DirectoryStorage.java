@@ -25,7 +25,7 @@ import org.apache.kafka.server.log.remote.storage.RemoteStorageManager;
 /**
  * A plugin that stores remote segments in {@code rsm.config.directory}, with one subdirectory per partition and files
  * named by segment id. While the directory has a file {@code hold}, uploads pause halfway. While it has a file
- * {@code slow}, reads wait. Shared: the remote log manager's threads.
+ * {@code slow}, reads wait, and with {@code keep}, deletions do. Shared: the remote log manager's threads.
  */
 public final class DirectoryStorage implements RemoteStorageManager {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -119,6 +119,7 @@ public final class DirectoryStorage implements RemoteStorageManager {
 
     @Override
     public void deleteLogSegmentData(RemoteLogSegmentMetadata segment) throws RemoteStorageException {
+        awaitAbsence("keep");
         try {
             Files.deleteIfExists(file(segment, "log"));
             for (IndexType type : IndexType.values()) {

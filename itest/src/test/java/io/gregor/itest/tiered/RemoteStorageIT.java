@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -71,6 +72,46 @@ class RemoteStorageIT {
         clients.admin().deleteTopics(List.of("read")).all().get();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(clients.files("read")).isZero());
+    }
+
+    @Test
+    void aTopicThatIsMadeAgainDuringItsDeletionAndAnUpdateKeepsItsRecords() throws Exception {
+        clients.create("again", TIERED);
+        clients.produce("again");
+        clients.awaitLocalStart("again", 1_500);
+        List<Path> old;
+        try (Stream<Path> files = Files.list(clients.remote().resolve("again-0"))) {
+            old = files.toList();
+        }
+        Path keep = Files.createFile(clients.remote().resolve("keep"));
+        try {
+            clients.admin().deleteTopics(List.of("again")).all().get();
+            NextRelease.handOverLogs(node);
+            clients.create("again", TIERED);
+            clients.produce("again");
+            clients.awaitLocalStart("again", 1_500);
+        } finally {
+            Files.delete(keep);
+        }
+
+        await().atMost(LIMIT).until(() -> old.stream().noneMatch(Files::exists));
+        assertThat(clients.consumed("again")).isEqualTo(RECORDS);
+    }
+
+    @Test
+    void recordsSurviveWhenTieringIsDisabledAndEnabledAgain() throws Exception {
+        clients.create("twice", Map.of("remote.storage.enable", "true", "segment.bytes", "1048576"));
+        clients.produce("twice");
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> clients.offset("twice", OffsetSpec.latestTiered()) > 1_500);
+        clients.alter("twice", "remote.storage.enable=false", "remote.log.delete.on.disable=true");
+        await().atMost(LIMIT).until(() -> clients.files("twice") == 0);
+
+        clients.alter("twice", "remote.storage.enable=true", "local.retention.bytes=1");
+
+        clients.awaitLocalStart("twice", 1_500);
+        assertThat(clients.consumed("twice")).isEqualTo(RECORDS);
     }
 
     @Test

@@ -1,20 +1,19 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.ReplicasState;
-import io.gregor.internal.node.EngineThread;
+import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.Partitions;
+import java.lang.invoke.MethodHandles;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.common.StopPartition;
@@ -27,14 +26,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notifies the remote log manager of leadership changes, removed partitions, and changes of a topic's remote storage
- * settings. Deletes remote segments on a separate thread, so the metadata loader does not wait for remote storage.
- * Notifications during a deletion queue up on that thread, which keeps their order. Owned by the thread that holds the
- * lock of {@link LeadershipChanges}.
+ * settings. The manager's tasks find their log by name, so each notification takes effect before the call returns. Only
+ * the deletion of segments follows later, in {@link RemoteDeletions}. Owned by the thread that holds the lock of
+ * {@link LeadershipChanges}.
  */
 final class RemoteLogNotifier implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.RemotePartitions");
-    private static final long IDLE_S = 10;
-    private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     /** How a topic uses remote storage. */
     private record Tiering(boolean isOn, boolean isCopied) {
@@ -43,20 +40,13 @@ final class RemoteLogNotifier implements AutoCloseable {
 
     private final RemoteLogManager manager;
     private final Map<String, Tiering> tieringByTopic = new HashMap<>();
-    private final AtomicInteger pending = new AtomicInteger();
-    private final ExecutorService deleter;
+    private final RemoteLogRegistry registry;
+    private final RemoteDeletions deletions;
 
-    RemoteLogNotifier(RemoteLogManager manager) {
+    RemoteLogNotifier(BrokerContext broker, RemoteLogManager manager) {
         this.manager = manager;
-        ThreadPoolExecutor single = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                EngineThread.daemons("remote-log-deletion-"));
-        single.allowCoreThreadTimeOut(true);
-        this.deleter = single;
+        this.registry = new RemoteLogRegistry(manager);
+        this.deletions = new RemoteDeletions(broker, manager, registry);
     }
 
     /** Reports partitions that have a new role or leader epoch. */
@@ -74,38 +64,50 @@ final class RemoteLogNotifier implements AutoCloseable {
             }
         }
         if (!topicIds.isEmpty()) {
-            inOrder(() -> manager.onLeadershipChange(leaders, followers, topicIds), false);
+            notifyManager(() -> registry.register(leaders, followers, topicIds));
         }
     }
 
-    /** Builds the argument of {@link #stop} for partitions that are being removed. Call it before their logs close. */
-    Set<StopPartition> leaving(Collection<Partition> partitions, Predicate<String> isTopicDeleted) {
+    /**
+     * Builds the argument of {@link #stop} for partitions that are being removed. Call it before their logs close. An
+     * offline partition has no log, but it may still have tasks.
+     */
+    Set<StopPartition> leaving(Set<TopicPartition> names, Partitions partitions, Predicate<String> isTopicDeleted) {
         Set<StopPartition> stops = new HashSet<>();
-        for (Partition partition : partitions) {
-            UnifiedLog log = partition.log();
-            TopicPartition topicPartition = partition.topicPartition();
-            boolean isDeleted = isTopicDeleted.test(topicPartition.topic());
-            if (log != null && log.remoteLogEnabled()) {
-                boolean deletesRemoteLog = isDeleted && partition.leadership().isLocal();
-                stops.add(new StopPartition(topicPartition, true, deletesRemoteLog, false));
+        for (TopicPartition name : names) {
+            boolean isDeleted = isTopicDeleted.test(name.topic());
+            if (registry.contains(name)) {
+                Partition partition = partitions.online(name);
+                boolean leads = partition != null && partition.leadership().isLocal();
+                stops.add(new StopPartition(name, true, isDeleted && leads, false));
             }
             if (isDeleted) {
-                tieringByTopic.remove(topicPartition.topic());
+                tieringByTopic.remove(name.topic());
             }
         }
         return stops;
     }
 
-    /** Stops the remote log tasks of partitions, and deletes their remote segments if requested. */
+    /** Cancels the tasks of removed partitions, and queues the deletion of their remote segments if requested. */
     void stop(Set<StopPartition> stops) {
-        if (!stops.isEmpty()) {
-            boolean isDeletion = stops.stream().anyMatch(stop -> stop.deleteRemoteLog);
-            inOrder(
-                    () -> manager.stopPartitions(
-                            stops,
-                            (partition, fault) -> LOGGER.error(
-                                    "remote log could not be stopped or deleted: partition={}", partition, fault)),
-                    isDeletion);
+        stop(stops, name -> Long.MAX_VALUE);
+    }
+
+    private void stop(Set<StopPartition> stops, ToLongFunction<TopicPartition> startOffsets) {
+        if (stops.isEmpty()) {
+            return;
+        }
+        Set<StopPartition> withoutDeletions = stops.stream()
+                .map(stop -> stop.deleteRemoteLog ? new StopPartition(stop.topicPartition, false, false, false) : stop)
+                .collect(Collectors.toSet());
+        notifyManager(() -> manager.stopPartitions(
+                withoutDeletions,
+                (name, fault) -> LOGGER.error("remote log could not be stopped: partition={}", name, fault)));
+        for (StopPartition stop : stops) {
+            TopicIdPartition deleted = stop.deleteRemoteLog ? registry.freeName(stop.topicPartition) : null;
+            if (deleted != null) {
+                deletions.add(deleted, startOffsets.applyAsLong(stop.topicPartition));
+            }
         }
     }
 
@@ -129,7 +131,7 @@ final class RemoteLogNotifier implements AutoCloseable {
         if (now.isOn() && (!before.isOn() || (now.isCopied() && !before.isCopied()))) {
             changed(partitions);
         } else if (now.isOn() && before.isCopied() && !now.isCopied()) {
-            inOrder(() -> manager.stopLeaderCopyRLMTasks(leaders), false);
+            notifyManager(() -> manager.stopLeaderCopyRLMTasks(leaders));
         } else if (before.isOn() && !now.isOn() && isDeletedWhenOff) {
             turnOff(partitions);
         }
@@ -147,27 +149,32 @@ final class RemoteLogNotifier implements AutoCloseable {
     /** Advances the log start offset to the local log start offset, and deletes the remote segments. */
     private void turnOff(Collection<Partition> partitions) {
         Set<StopPartition> stops = new HashSet<>();
+        Map<TopicPartition, Long> startOffsets = new HashMap<>();
         for (Partition partition : partitions) {
             UnifiedLog led = partition.leaderLog();
             stops.add(new StopPartition(partition.topicPartition(), false, led != null, true));
             if (led != null) {
                 led.maybeIncrementLogStartOffset(
                         led.localLogStartOffset(), LogStartOffsetIncrementReason.SegmentDeletion);
+                startOffsets.put(partition.topicPartition(), led.logStartOffset());
             }
         }
-        stop(stops);
+        stop(stops, name -> startOffsets.getOrDefault(name, 0L));
+        partitions.forEach(partition -> partition.unifiedLog().ifPresent(RemoteLogNotifier::forgetUploads));
     }
 
-    private void inOrder(Runnable notification, boolean isSlow) {
-        if (!isSlow && pending.get() == 0) {
-            notifyManager(notification);
-            return;
+    /**
+     * Local retention deletes the segments up to this offset as soon as the topic is tiered again. The log has no method
+     * that lowers it.
+     */
+    private static void forgetUploads(UnifiedLog log) {
+        try {
+            MethodHandles.privateLookupIn(UnifiedLog.class, MethodHandles.lookup())
+                    .findVarHandle(UnifiedLog.class, "highestOffsetInRemoteStorage", long.class)
+                    .setVolatile(log, UnifiedLog.UNKNOWN_OFFSET);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of Kafka has no UnifiedLog.highestOffsetInRemoteStorage", e);
         }
-        pending.incrementAndGet();
-        deleter.execute(() -> {
-            notifyManager(notification);
-            pending.decrementAndGet();
-        });
     }
 
     /** An exception from a plugin must not keep this broker from serving the partitions. */
@@ -179,20 +186,8 @@ final class RemoteLogNotifier implements AutoCloseable {
         }
     }
 
-    /** Interrupts a running deletion. Its remaining segments are orphaned in remote storage. */
     @Override
     public void close() {
-        if (Handover.NODE.isNodeRunning()) {
-            deleter.shutdown(); // the manager stays, so the queued deletions go on
-            return;
-        }
-        deleter.shutdownNow();
-        try {
-            if (!deleter.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                LOGGER.warn("deletion of remote segments is still in progress");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        deletions.close();
     }
 }

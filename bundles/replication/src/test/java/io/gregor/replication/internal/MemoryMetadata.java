@@ -27,7 +27,13 @@ final class MemoryMetadata implements RemoteLogMetadataManager {
     final Queue<String> notifications = new ConcurrentLinkedQueue<>();
 
     volatile Consumer<TopicIdPartition> beforeLeadership = partition -> {};
+    volatile Consumer<TopicIdPartition> beforeTask = partition -> {};
+    volatile Consumer<RemoteLogSegmentMetadataUpdate> beforeUpdate = update -> {};
+    final Queue<TopicIdPartition> stopped = new ConcurrentLinkedQueue<>();
     private final Map<RemoteLogSegmentId, RemoteLogSegmentMetadata> segments = new ConcurrentHashMap<>();
+
+    /** As in Kafka's plugin, a deletion does not lower the highest offset of an epoch. */
+    private final Map<Map.Entry<TopicIdPartition, Integer>, Long> highestEver = new ConcurrentHashMap<>();
 
     private Stream<RemoteLogSegmentMetadata> of(TopicIdPartition partition) {
         return segments.values().stream()
@@ -52,6 +58,14 @@ final class MemoryMetadata implements RemoteLogMetadataManager {
 
     @Override
     public CompletableFuture<Void> updateRemoteLogSegmentMetadata(RemoteLogSegmentMetadataUpdate update) {
+        beforeUpdate.accept(update);
+        RemoteLogSegmentMetadata known = segments.get(update.remoteLogSegmentId());
+        if (known != null && update.state() == RemoteLogSegmentState.COPY_SEGMENT_FINISHED) {
+            known.segmentLeaderEpochs()
+                    .keySet()
+                    .forEach(epoch -> highestEver.merge(
+                            Map.entry(known.topicIdPartition(), epoch), known.endOffset(), Math::max));
+        }
         segments.computeIfPresent(
                 update.remoteLogSegmentId(),
                 (id, segment) -> update.state() == RemoteLogSegmentState.DELETE_SEGMENT_FINISHED
@@ -70,7 +84,7 @@ final class MemoryMetadata implements RemoteLogMetadataManager {
 
     @Override
     public Optional<Long> highestOffsetForEpoch(TopicIdPartition partition, int epoch) {
-        return whole(partition, epoch).map(RemoteLogSegmentMetadata::endOffset).max(Comparator.naturalOrder());
+        return Optional.ofNullable(highestEver.get(Map.entry(partition, epoch)));
     }
 
     @Override
@@ -96,7 +110,14 @@ final class MemoryMetadata implements RemoteLogMetadataManager {
     }
 
     @Override
+    public boolean isReady(TopicIdPartition partition) {
+        beforeTask.accept(partition);
+        return true;
+    }
+
+    @Override
     public void onStopPartitions(Set<TopicIdPartition> partitions) {
+        stopped.addAll(partitions);
         partitions.forEach(partition -> notifications.add("stops " + partition.topicPartition()));
     }
 

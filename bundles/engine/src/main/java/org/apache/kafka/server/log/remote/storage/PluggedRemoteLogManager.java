@@ -1,23 +1,32 @@
 package org.apache.kafka.server.log.remote.storage;
 
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
 /**
  * Kafka's remote log manager with plugins from other bundles, which its own class loader cannot find. This class is in
  * Kafka's package because the two methods that create the plugins are package-private. The superclass constructor calls
- * them, so the plugins are passed in the thread-local {@link #FOUND}. Shared: any thread.
+ * them, so the plugins are passed in the thread-local {@link #FOUND}. It also keeps the tasks from relying on what has
+ * been deleted. Shared: any thread.
  */
 public final class PluggedRemoteLogManager extends RemoteLogManager {
     private static final ThreadLocal<Plugins> FOUND = new ThreadLocal<>();
+
+    private final Set<RemoteLogSegmentId> condemned = ConcurrentHashMap.newKeySet();
 
     /**
      * The plugin instances, not yet configured.
@@ -42,11 +51,23 @@ public final class PluggedRemoteLogManager extends RemoteLogManager {
                 node.logDir(),
                 node.clusterId(),
                 time,
-                logs,
-                logStartMoved,
+                partition -> isCancelled() ? Optional.empty() : logs.apply(partition),
+                (partition, offset) -> {
+                    if (!isCancelled()) {
+                        logStartMoved.accept(partition, offset);
+                    }
+                },
                 topicStats,
                 metrics,
                 node.metadataEndpoint());
+    }
+
+    /**
+     * Whether the calling task was cancelled, which interrupts it. A task finds its log by name. If it was inside a
+     * plugin when its topic was deleted, that name may belong to a new topic by now.
+     */
+    private static boolean isCancelled() {
+        return Thread.currentThread().isInterrupted();
     }
 
     /**
@@ -80,6 +101,41 @@ public final class PluggedRemoteLogManager extends RemoteLogManager {
         } finally {
             FOUND.remove();
         }
+    }
+
+    /** The segments that may be deleted before their metadata says so. A task that starts does not rely on them. */
+    public Set<RemoteLogSegmentId> condemned() {
+        return condemned;
+    }
+
+    /**
+     * Counts only segments that still exist. Kafka's metadata plugin keeps reporting the highest offset that it ever had.
+     * If remote storage is disabled and enabled again, the local segments up to it would be deleted without a new upload.
+     */
+    @Override
+    OffsetAndEpoch findHighestRemoteOffset(TopicIdPartition partition, UnifiedLog log) throws RemoteStorageException {
+        Set<RemoteLogSegmentId> going = Set.copyOf(condemned); // first: a segment leaves it after its state has changed
+        Predicate<RemoteLogSegmentMetadata> stays =
+                segment -> segment.state() == RemoteLogSegmentState.COPY_SEGMENT_FINISHED
+                        && !going.contains(segment.remoteLogSegmentId());
+        OffsetAndEpoch reported = super.findHighestRemoteOffset(partition, log);
+        if (reported.offset() < log.logStartOffset()
+                || remoteLogMetadataManager()
+                        .remoteLogSegmentMetadata(partition, reported.epoch(), reported.offset())
+                        .filter(stays)
+                        .isPresent()) {
+            return reported;
+        }
+        long highest = -1;
+        Iterator<RemoteLogSegmentMetadata> segments = remoteLogMetadataManager().listRemoteLogSegments(partition);
+        while (segments.hasNext()) {
+            RemoteLogSegmentMetadata segment = segments.next();
+            if (stays.test(segment) && segment.startOffset() <= reported.offset()) {
+                highest = Math.max(highest, Math.min(segment.endOffset(), reported.offset()));
+            }
+        }
+        return new OffsetAndEpoch(
+                highest, log.leaderEpochCache().epochForOffset(highest).orElse(-1));
     }
 
     @Override
