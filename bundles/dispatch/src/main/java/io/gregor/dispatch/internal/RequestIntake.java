@@ -76,7 +76,8 @@ public final class RequestIntake implements FrameIntake {
     }
 
     @Override
-    public boolean serveInline(Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease) {
+    public boolean serveInline(
+            Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease, Runnable beforeHandler) {
         int size = frame.remaining();
         if (connection.usualWorkUs() >= inlineMaxUs || size < HEADER_START_BYTES || size > MAX_INLINE_BYTES) {
             return false;
@@ -91,6 +92,8 @@ public final class RequestIntake implements FrameIntake {
         DispatchedRequest request;
         try {
             request = parse(source, api, header(api, frame), nowNs);
+            noteInConnection(source, api, request);
+            beforeHandler.run();
             if (!handler.runsInline(request)) {
                 connection.worked(DECLINED_NS);
                 return false;
@@ -98,7 +101,7 @@ public final class RequestIntake implements FrameIntake {
         } catch (RuntimeException refusedByTake) {
             return false;
         }
-        admit(source, api, request);
+        admit(api, request);
         return dispatcher.serveInline(request, table, api);
     }
 
@@ -132,7 +135,8 @@ public final class RequestIntake implements FrameIntake {
         } catch (RuntimeException unreadable) {
             return refuse(source, "bad request body: " + unreadable);
         }
-        admit(source, api, request);
+        noteInConnection(source, api, request);
+        admit(api, request);
         if (inTurn ? channel.putInTurn(request) : channel.put(request)) {
             return FrameResult.QUEUED;
         }
@@ -164,7 +168,7 @@ public final class RequestIntake implements FrameIntake {
     }
 
     /** Makes a request the one that its connection has in flight. */
-    private static void admit(ConnectionSource source, ServedApi api, DispatchedRequest request) {
+    private static void noteInConnection(ConnectionSource source, ServedApi api, DispatchedRequest request) {
         Connection connection = source.connection();
         if (request.parsedBody() instanceof ApiVersionsRequest versions && versions.isValid()) {
             ApiVersionsRequestData reported = versions.data();
@@ -172,11 +176,14 @@ public final class RequestIntake implements FrameIntake {
                     new ClientInformation(reported.clientSoftwareName(), reported.clientSoftwareVersion()));
         }
         connection.lastApi(api.key());
+        connection.inFlight(source);
+    }
+
+    private static void admit(ServedApi api, DispatchedRequest request) {
         RequestTrace.received(request, null);
         if (!api.keepsBuffer()) {
             request.releaseBody();
         }
-        connection.inFlight(source);
     }
 
     private static RequestHeader header(ServedApi api, ByteBuffer frame) {

@@ -28,6 +28,7 @@ class InlineRequestsTest {
     private final FakeConnection connection = new FakeConnection();
     private Predicate<Request> decision = request -> true;
     private Consumer<Request> work = Request::respondNothing;
+    private boolean isWatched;
 
     @BeforeEach
     void addHandler() {
@@ -55,6 +56,13 @@ class InlineRequestsTest {
 
         assertThat(connection.posted).hasSize(1);
         assertThat(channel.depth()).isZero();
+    }
+
+    @Test
+    void theHandlerIsWatchedWhileItDecidesToo() {
+        decision = request -> isWatched;
+
+        assertThat(serve(frame())).isTrue();
     }
 
     @Test
@@ -143,7 +151,7 @@ class InlineRequestsTest {
     }
 
     private boolean serve(ByteBuffer frame) {
-        return intake.serveInline(connection, frame, 0, () -> {});
+        return intake.serveInline(connection, frame, 0, () -> {}, () -> isWatched = true);
     }
 
     private static ByteBuffer frame() {

@@ -5,7 +5,8 @@ import io.gregor.api.RequestHandler;
 
 /**
  * A handler that a processor may call itself, which saves the hand-over to a handler thread and back. The processor's
- * other connections wait meanwhile. Register it as a {@link RequestHandler}. Shared: any thread.
+ * other connections wait meanwhile, until the transport sees that the call stalls and replaces the thread.
+ * Register it as a {@link RequestHandler}. Shared: any thread.
  */
 public interface InlineHandler extends RequestHandler {
     /** The most topics or partitions that an inline request may name. */

@@ -29,9 +29,12 @@ public interface FrameIntake {
      * Like {@link #take}, but calls the request's handler on this thread. The frame is only lent: the caller may reuse
      * its bytes afterwards.
      *
+     * @param beforeHandler run once, before anything that may block. The processor may get another thread from then on,
+     *     so the connection must be used only as a handler thread would use it.
      * @return true with the meaning of {@link FrameResult#QUEUED}; otherwise the caller must {@link #take} the frame
      */
-    default boolean serveInline(Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease) {
+    default boolean serveInline(
+            Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease, Runnable beforeHandler) {
         return false;
     }
 

@@ -72,6 +72,7 @@ public abstract class ProcessorRace {
                         ".*")
                 .ignore("NetworkCounters|ProcessorMetrics|FailedAuthentications|RoleProcessors|CompletableFuture", ".*")
                 .ignore("SecureChannel|MuteState|ResponseWriter|FrameReader|ProcessorRoundRobin|SpareTime", ".*")
+                .ignore("InlineWatchdog|ProcessorThread", ".*")
                 .ignore("ProcessorShutdown", "checkDeadlines|takeNewConnections|nextNs|include")
                 .ignore("MemorySelector", "removeCancelled|close");
     }

@@ -208,7 +208,8 @@ final class ChannelReader {
         }
         FrameReader frames = connection.frames();
         Runnable releaser = frames.releaser();
-        if (delivery.serveInline(intake, connection, nowNs, releaser)) {
+        // not in a drain, whose steps a thread that takes over could not repeat
+        if (!drainState.isDraining() && delivery.serveInline(intake, connection, nowNs, releaser)) {
             frames.next();
             awaitResponse(connection);
             return;
@@ -224,6 +225,13 @@ final class ChannelReader {
             }
             case REAUTHENTICATE -> reauthenticate(connection, frame, nowNs);
         }
+    }
+
+    /** Treats an inline request as a queued one. The thread that serves it keeps the frame. */
+    void leaveToStalledThread(ClientConnection connection) {
+        connection.frames().giveAway();
+        connections.counters().framesReceived.add(1, time.nanoseconds());
+        awaitResponse(connection);
     }
 
     private void awaitResponse(ClientConnection connection) {

@@ -15,6 +15,7 @@ final class FrameDelivery {
     private final Time time;
     private final NetworkCounters counters;
     private final SpareTime spareTime;
+    private final InlineCall inline;
     private boolean moreFollow;
 
     /** What has yet to wake a handler thread for the delivered frames. */
@@ -22,7 +23,8 @@ final class FrameDelivery {
 
     private boolean handedOver;
 
-    FrameDelivery(Time time, NetworkCounters counters) {
+    FrameDelivery(Time time, NetworkCounters counters, InlineCall inline) {
+        this.inline = inline;
         this.time = time;
         this.counters = counters;
         this.spareTime = new SpareTime(time.nanoseconds());
@@ -42,9 +44,7 @@ final class FrameDelivery {
      * A handler thread that is about to be woken takes the rest of the turn's frames too.
      */
     boolean serveInline(FrameIntake intake, ClientConnection connection, long nowNs, Runnable releaser) {
-        if (unsettled != null
-                || !spareTime.isAvailable(nowNs)
-                || !intake.serveInline(connection, connection.frames().lend(), nowNs, releaser)) {
+        if (unsettled != null || !spareTime.isAvailable(nowNs) || !inline.serve(intake, connection, nowNs, releaser)) {
             return false;
         }
         long endNs = time.nanoseconds();

@@ -193,6 +193,12 @@ final class FrameReader {
         isFirst = false;
     }
 
+    /** Like {@link #next}, but leaves a borrowed buffer to the holder of the lent frame, who must give it back. */
+    void giveAway() {
+        body = null;
+        next();
+    }
+
     private void dropBody() {
         ByteBuffer dropped = body;
         body = null;

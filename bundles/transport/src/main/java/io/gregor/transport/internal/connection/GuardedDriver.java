@@ -135,6 +135,9 @@ final class GuardedDriver {
      * that looks like a bug, so that gets only a rate-limited warning.
      */
     private void closeFaulty(ClientConnection connection, Throwable fault) {
+        if (fault instanceof InlineCall.Replaced replaced) {
+            throw replaced;
+        }
         if (fault instanceof AuthenticationException) {
             connections.noteFailedAuthentication(connection);
         }

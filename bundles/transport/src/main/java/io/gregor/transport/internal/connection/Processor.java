@@ -1,23 +1,25 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.handover.ConnectionState;
-import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.transport.TransportView.ProcessorTotals;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.ListenerChannels;
+import io.gregor.transport.internal.thread.OwnerThread;
+import io.gregor.transport.internal.thread.ProcessorThread;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One network thread: it selects, reads and writes its connections. Owned by the processor thread; other threads reach
- * it through queues. Apart from select, it blocks only on a full request channel and on the logs.
- * {@link ProcessorShutdown} describes its lifecycle.
+ * it through queues. Apart from select, it blocks only on a full request channel and on the logs. If it stalls in an
+ * {@link InlineCall}, a new thread becomes the owner. {@link ProcessorShutdown} describes its lifecycle.
  */
 public final class Processor implements Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.Processor");
@@ -26,7 +28,8 @@ public final class Processor implements Runnable {
     private final int id;
     private final TransportContext transport;
     private final String listener;
-    private final Thread thread;
+    private final ProcessorThread thread;
+    private final InlineCall inline;
     private final ProcessorSelector selection;
     private final OwnerThread owner = new OwnerThread();
     private final NetworkCounters counters;
@@ -60,7 +63,8 @@ public final class Processor implements Runnable {
                 .ofProcessor(
                         counters, new ProcessorMetrics.Of(id, listener, this::connectionCount, this::queuedResponses));
         this.connections = new ConnectionSet(transport, counters, metrics);
-        this.delivery = new FrameDelivery(transport.time(), counters);
+        this.inline = new InlineCall(transport.watchdog(), transport.frameBuffers(), this::replaceThread);
+        this.delivery = new FrameDelivery(transport.time(), counters, inline);
         this.refused = new FailedAuthentications(connections, transport);
         DrainState drainState = new DrainState();
         this.reader = new ChannelReader(transport, connections, delivery, refused, drainState);
@@ -70,13 +74,13 @@ public final class Processor implements Runnable {
         this.newConnections = new NewConnections(this, transport, channels, selection.selector(), counters);
         this.migration = new ConnectionMigration(this, connections, selection.selector(), drainState);
         this.shutdown = new ProcessorShutdown(transport, connections, migration, newConnections, drainState, guarded);
-        this.thread = EngineThread.nonDaemon(threadName(channels), this);
+        this.thread = new ProcessorThread(threadName(channels), this);
     }
 
     /** Sets the security of new connections. Existing connections keep theirs. */
     public void channels(ListenerChannels next) {
         newConnections.channels(next);
-        thread.setName(threadName(next));
+        thread.name(threadName(next));
     }
 
     /** The security of new connections. */
@@ -86,8 +90,9 @@ public final class Processor implements Runnable {
 
     /** Starts the thread, unless it has been started. One thread at a time. */
     public void start() {
-        if (thread.getState() == Thread.State.NEW) {
+        if (!thread.isStarted()) {
             metrics.register();
+            transport.watchdog().add(inline);
             transport.processors().add(this);
             thread.start();
         }
@@ -95,7 +100,7 @@ public final class Processor implements Runnable {
 
     /** Releases the resources of a processor that has never had a connection. */
     public void discard() {
-        if (thread.getState() == Thread.State.NEW) {
+        if (!thread.isStarted()) {
             closeSelection();
         } else {
             beginShutdown(0);
@@ -109,7 +114,7 @@ public final class Processor implements Runnable {
 
     /** The name of its thread. */
     public String threadName() {
-        return thread.getName();
+        return thread.name();
     }
 
     /** The number in the thread's name. */
@@ -247,24 +252,46 @@ public final class Processor implements Runnable {
 
     /** Waits for the end of the thread; false if it takes longer. */
     public boolean awaitEnd(long timeoutMs) throws InterruptedException {
-        thread.join(timeoutMs);
-        return !thread.isAlive();
+        return thread.awaitEnd(timeoutMs);
     }
 
     @Override
     public void run() {
+        run(null);
+    }
+
+    private void replaceThread(ClientConnection stalled) {
+        thread.replace(() -> run(stalled), stalled.id());
+    }
+
+    private void run(@Nullable ClientConnection stalled) {
         owner.claim();
+        boolean isOwner = true;
         try {
+            if (stalled != null) {
+                takeOver(stalled);
+            }
             do {
                 while (!shutdown.isDone()) {
                     turn();
                 }
             } while (!shutdown.isForced() && !migration.tryRefuseArrivals());
+        } catch (InlineCall.Replaced replaced) {
+            isOwner = false;
         } catch (Throwable fault) {
-            transport.faults().handleFault("a network thread failed: thread=" + thread.getName(), fault);
+            transport.faults().handleFault("a network thread failed: thread=" + thread.name(), fault);
         } finally {
-            end();
+            if (isOwner) {
+                end();
+            }
         }
+    }
+
+    /** The rest of the turn is on the stalled thread's stack, so all connections resume as after a migration. */
+    private void takeOver(ClientConnection stalled) {
+        poked = true;
+        reader.leaveToStalledThread(stalled);
+        guarded.resumeArrived(List.copyOf(connections.all()));
     }
 
     private void turn() throws IOException {
@@ -349,7 +376,9 @@ public final class Processor implements Runnable {
 
     private void end() {
         ended = true;
+        thread.ending();
         transport.processors().remove(this);
+        transport.watchdog().remove(inline);
         metrics.close();
         closeQueue.close();
         shutdown.closeRest();
@@ -362,7 +391,7 @@ public final class Processor implements Runnable {
         try {
             selection.close();
         } catch (IOException e) {
-            LOGGER.debug("closing a selector failed: thread={} reason={}", thread.getName(), e.toString());
+            LOGGER.debug("closing a selector failed: thread={} reason={}", thread.name(), e.toString());
         }
     }
 }

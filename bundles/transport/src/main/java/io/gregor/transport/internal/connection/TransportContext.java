@@ -15,6 +15,7 @@ import io.gregor.transport.internal.metrics.RateLimitedLog;
 import io.gregor.transport.internal.metrics.SampleWindows;
 import io.gregor.transport.internal.security.HandshakeExecutor;
 import io.gregor.transport.internal.security.SecurityBundles;
+import io.gregor.transport.internal.thread.InlineWatchdog;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +43,7 @@ public final class TransportContext {
     private final RateLimitedLog foreignProtocolLog;
     private final RateLimitedLog failures;
     private final ExcessConnections excess;
+    private final InlineWatchdog watchdog;
     private final IntSupplier maxRequestBytes = this::askedMaxRequestBytes;
     private final Map<ListenerName, HandshakeExecutor> handshakeExecutors = new ConcurrentHashMap<>();
     private final AtomicBoolean hasMetrics = new AtomicBoolean(true);
@@ -81,6 +83,7 @@ public final class TransportContext {
         this.foreignProtocolLog = new RateLimitedLog(time);
         this.failures = new RateLimitedLog(time);
         this.excess = new ExcessConnections(protection.quotas(), processors::connections);
+        this.watchdog = new InlineWatchdog("gregor-inline-watch-" + role.property(), this.faults);
     }
 
     /** The settings in effect. */
@@ -113,6 +116,10 @@ public final class TransportContext {
 
     FrameBuffers frameBuffers() {
         return frameBuffers;
+    }
+
+    InlineWatchdog watchdog() {
+        return watchdog;
     }
 
     public ConnectionRateQuotas rates() {

@@ -33,8 +33,10 @@ class FrameDeliveryTest {
             metrics);
     private final RequestMemoryPool memory = transport.memory();
     private final Intake intake = new Intake();
-    private final FrameDelivery delivery =
-            new FrameDelivery(transport.time(), transport.metrics().counters());
+    private final FrameDelivery delivery = new FrameDelivery(
+            transport.time(),
+            transport.metrics().counters(),
+            new InlineCall(transport.watchdog(), transport.frameBuffers(), stalled -> {}));
 
     /** Like dispatch, it wakes a handler thread only when it queues a request or the turn ends. */
     private static final class Intake implements FrameIntake {

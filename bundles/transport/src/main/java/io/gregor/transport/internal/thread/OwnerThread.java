@@ -1,18 +1,18 @@
-package io.gregor.transport.internal.connection;
+package io.gregor.transport.internal.thread;
 
 import org.jspecify.annotations.Nullable;
 
 /** The thread that owns the state of a processor. Shared: any thread; only the owner passes {@link #check}. */
-final class OwnerThread {
+public final class OwnerThread {
     private volatile @Nullable Thread owner;
 
     /** Makes the calling thread the owner. */
-    void claim() {
+    public void claim() {
         owner = Thread.currentThread();
     }
 
     /** Throws unless the owner calls. */
-    void check() {
+    public void check() {
         Thread expected = owner;
         Thread actual = Thread.currentThread();
         if (actual != expected) {
