@@ -6,11 +6,13 @@ import static io.gregor.replication.internal.TestBroker.from;
 import static io.gregor.replication.internal.TestRecords.records;
 import static io.gregor.replication.internal.TestRecords.values;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.server.quota.ReplicaQuota;
@@ -81,6 +83,64 @@ class LeaderThrottleTest extends LeaderFixture {
         assertThat(values(read)).containsExactly("b");
         assertThat(recordedBytes).isEqualTo(read.records.sizeInBytes());
         assertThat(broker.partition(FIRST).replicas().lastThrottledMs(2)).isZero();
+    }
+
+    @Test
+    void underMinIsrAFollowerAtTheHighWatermarkGetsRecordsAndJoins() {
+        fallUnderMinIsr();
+
+        assertThat(values(follow(2, 1))).containsExactly("b", "c");
+        follow(2, 2);
+
+        await().untilAsserted(() -> assertThat(proposals()).containsExactly(Set.of(1, 2)));
+    }
+
+    @Test
+    void underMinIsrAFollowerBelowTheHighWatermarkIsThrottledOnlyWhenAnotherHasJoined() {
+        fallUnderMinIsr();
+        assertThat(values(follow(3, 0))).containsExactly("a", "b", "c");
+
+        setIsr(1, 2);
+
+        assertThat(values(follow(3, 0))).isEmpty();
+    }
+
+    @Test
+    void underMinIsrAnAddingReplicaIsThrottledUpToTheHighWatermark() {
+        fallUnderMinIsr();
+        broker.apply(change(FIRST).setAddingReplicas(List.of(3)));
+        assertThat(values(follow(3, 0))).isEmpty();
+
+        assertThat(values(follow(3, 1))).containsExactly("b", "c");
+    }
+
+    @Test
+    void underMinIsrConsumersGetABacklogWhileItIsCopied() {
+        isExceeded = false;
+        fallUnderMinIsr();
+        broker.clock.skip(MAX_LAG_MS + 1);
+        follow(2, 1);
+        follow(2, 1);
+        assertThat(broker.partition(FIRST).replicas().maximalIsr()).containsExactly(1);
+
+        follow(2, 2);
+        assertThat(broker.partition(FIRST).replicas().maximalIsr()).contains(2);
+        setIsr(1, 2);
+
+        assertThat(values(broker.fetch(from(FIRST, 0)))).containsExactly("a", "b");
+        var acknowledged = appendForAll("d");
+        follow(2, 3);
+        assertThat(acknowledged).isNotDone();
+        follow(2, 4);
+        assertThat(completed(acknowledged)).isEqualTo(Errors.NONE);
+    }
+
+    /** Leaves the high watermark at 1 and the log end offset at 3. */
+    private void fallUnderMinIsr() {
+        broker.configure(FIRST, Map.of("min.insync.replicas", "2"));
+        setIsr(1);
+        append("b");
+        append("c");
     }
 
     // KAFKA-13614

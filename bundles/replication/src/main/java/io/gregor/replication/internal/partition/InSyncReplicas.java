@@ -190,10 +190,13 @@ public final class InSyncReplicas {
 
     /**
      * Whether to propose a follower for the ISR. It must have reached the high watermark and the start of the leader
-     * epoch. Under min ISR the high watermark does not advance, so the follower must also be caught up. Otherwise the
-     * next shrink would remove it again (KAFKA-19996).
+     * epoch. Under min ISR the high watermark does not advance, so the follower must also be copying or caught up. One
+     * that stands still there would join and be removed for ever (KAFKA-19996).
+     *
+     * @param isCopying whether its last fetch began at a higher offset than the one before
      */
-    boolean mayJoin(Replica replica, UnifiedLog leaderLog, long epochStartOffset, BrokerContext broker) {
+    boolean mayJoin(
+            Replica replica, boolean isCopying, UnifiedLog leaderLog, long epochStartOffset, BrokerContext broker) {
         PartitionState now = state;
         ReplicaState known = replica.stateSnapshot();
         long end = known.logEndOffset();
@@ -202,7 +205,8 @@ public final class InSyncReplicas {
                 && isCurrent(replica)
                 && end >= leaderLog.highWatermark()
                 && end >= epochStartOffset
-                && (now.isr().size() >= minInSync(leaderLog)
+                && (isCopying
+                        || now.isr().size() >= minInSync(leaderLog)
                         || known.isCaughtUp(
                                 leaderLog.logEndOffset(), broker.time().milliseconds(), broker.maxLagMs()))
                 && isEligible(replica);
@@ -314,6 +318,22 @@ public final class InSyncReplicas {
     /** {@code min.insync.replicas}, capped at the number of replicas. */
     int minInSync(UnifiedLog log) {
         return Math.min(log.config().minInSyncReplicas, remote.size() + 1);
+    }
+
+    /**
+     * Whether the partition is under min ISR until a follower like this one joins, so that no throttle applies to it. A
+     * replica that a reassignment adds counts only from the high watermark on: its copy is what the throttle was set
+     * for.
+     */
+    public boolean isNeeded(int brokerId, boolean hasHighWatermark, int isrSize, UnifiedLog log) {
+        AssignmentState now = assignment;
+        return isrSize < Math.min(log.config().minInSyncReplicas, now.replicas().size())
+                && (hasHighWatermark || !now.isAddingReplica(brokerId));
+    }
+
+    /** Whether this broker, as a follower below the high watermark, may throttle its fetches while this is the ISR. */
+    public boolean mayThrottleFetches(Set<Integer> isr, @Nullable UnifiedLog log) {
+        return !isr.contains(localId) && (log == null || !isNeeded(localId, false, isr.size(), log));
     }
 
     /** The ISR that the controller has committed. */

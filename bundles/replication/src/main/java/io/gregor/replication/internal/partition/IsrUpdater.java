@@ -73,8 +73,9 @@ public final class IsrUpdater implements AutoCloseable {
         } finally {
             partition.readLock().unlock();
         }
-        maybeExpandIsr(partition, replica);
-        boolean advanced = replica.stateSnapshot().logEndOffset() != endBefore && advanceHighWatermark(partition);
+        long end = replica.stateSnapshot().logEndOffset();
+        maybeExpandIsr(partition, replica, endBefore != UnifiedLog.UNKNOWN_OFFSET && end > endBefore);
+        boolean advanced = end != endBefore && advanceHighWatermark(partition);
         if (advanced || replica.stateSnapshot().logStartOffset() > startBefore) {
             broker.purgatories().highWatermarkMoved(partition.key());
         }
@@ -108,14 +109,14 @@ public final class IsrUpdater implements AutoCloseable {
         }
     }
 
-    private void maybeExpandIsr(Partition partition, Replica replica) {
-        if (!mayJoin(partition, replica)) {
+    private void maybeExpandIsr(Partition partition, Replica replica, boolean isCopying) {
+        if (!mayJoin(partition, replica, isCopying)) {
             return;
         }
         PendingPartitionChange proposal = null;
         partition.writeLock().lock();
         try {
-            if (mayJoin(partition, replica)) {
+            if (mayJoin(partition, replica, isCopying)) {
                 proposal = partition
                         .replicas()
                         .proposeExpand(replica.brokerId(), partition.leadership(), brokerEpoch.getAsLong());
@@ -126,12 +127,13 @@ public final class IsrUpdater implements AutoCloseable {
         submit(partition, proposal);
     }
 
-    private static boolean mayJoin(Partition partition, Replica replica) {
+    private static boolean mayJoin(Partition partition, Replica replica, boolean isCopying) {
         UnifiedLog log = partition.leaderLog();
         return log != null
                 && partition
                         .replicas()
-                        .mayJoin(replica, log, partition.leadership().epochStartOffset(), partition.broker());
+                        .mayJoin(
+                                replica, isCopying, log, partition.leadership().epochStartOffset(), partition.broker());
     }
 
     /** Proposes to remove the followers that have not caught up within {@code replica.lag.time.max.ms}. */

@@ -1,15 +1,18 @@
 package io.gregor.replication.internal.request;
 
+import io.gregor.replication.internal.partition.InSyncReplicas;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.RemoteReplica;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.quota.ReplicaQuota;
 import org.apache.kafka.server.storage.log.FetchParams;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
  * Applies {@code leader.replication.throttled.rate} to the fetches of followers (KIP-73). Members of the ISR use up the
- * rate but are never throttled, because they would drop out of the ISR. Shared: any thread.
+ * rate but are never throttled, because they would drop out of the ISR. Nor is a follower that a partition under min ISR
+ * needs. Shared: any thread.
  */
 final class LeaderThrottle {
     private final ReplicaQuota quota;
@@ -30,9 +33,23 @@ final class LeaderThrottle {
         }
         RemoteReplica follower = partition.replicas().remote(params.replicaId);
         if (follower != null) {
+            if (isNeeded(partition, follower)) {
+                return false;
+            }
             follower.markThrottled(time.milliseconds());
         }
         return true;
+    }
+
+    private static boolean isNeeded(Partition partition, RemoteReplica follower) {
+        UnifiedLog log = partition.leaderLog();
+        InSyncReplicas replicas = partition.replicas();
+        return log != null
+                && replicas.isNeeded(
+                        follower.brokerId(),
+                        follower.stateSnapshot().logEndOffset() >= log.highWatermark(),
+                        replicas.isr().size(),
+                        log);
     }
 
     /** Records the bytes that a follower is sent. */
