@@ -16,9 +16,11 @@ import io.gregor.internal.replication.LogDirMoves.Move;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -163,6 +165,39 @@ class DirectoryMovesTest {
         });
 
         assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aMoveThatCompletesDuringALeaderChangeDoesNotStartAgain() throws Exception {
+        alter(HERE, to);
+        await().until(() -> state().equals("ASSIGNING"));
+        Thread leaderChange = new Thread(() -> broker.apply(change(ALONE).setLeader(1)));
+
+        whileMovesAreLocked(() -> {
+            leaderChange.start();
+            await().until(() -> leaderChange.getState() == Thread.State.BLOCKED);
+            await().until(() -> {
+                confirmAll();
+                return state().isEmpty();
+            });
+        });
+        leaderChange.join();
+
+        assertThat(broker.replicas.moves().moves()).isEmpty();
+        assertThat(broker.partition(ALONE).futureLog()).isNull();
+        assertThat(place()).isEqualTo(to);
+        assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b");
+    }
+
+    /** A request for moves is read under the lock. */
+    private void whileMovesAreLocked(Runnable work) {
+        broker.replicas.moves().alter(new AbstractMap<>() {
+            @Override
+            public Set<Entry<TopicPartition, String>> entrySet() {
+                work.run();
+                return Set.of();
+            }
+        });
     }
 
     @Test

@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts and cancels moves between log directories, and resumes them after a restart. Log cleaning is paused for a
  * moving partition, so that the future log gets all its records. Shared: any thread; a lock serializes changes.
+ *
+ * <p>A move swaps its logs without that lock, and leaves the list afterwards. So a partition's logs are looked up only
+ * after the list has been seen to have no move of it.
  */
 public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.DirectoryMoves");
@@ -152,8 +155,8 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
             logs.maybeUpdatePreferredLogDir(topicPartition, directory);
         }
         Partition partition = partitions.require(topicPartition);
-        UnifiedLog source = partition.logFor(-1, false);
-        if (source.parentDir().equals(directory) || moves.containsKey(topicPartition)) {
+        if (moves.containsKey(topicPartition)
+                || partition.logFor(-1, false).parentDir().equals(directory)) {
             return;
         }
         UnifiedLog futureLog = logs.getOrCreateLog(
@@ -205,12 +208,15 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
 
     /** Resumes a move that a restart interrupted. Cleaning of the log has been paused since it was loaded. */
     public void resume(Partition partition) {
-        UnifiedLog futureLog = logs.getLog(partition.topicPartition(), true).orElse(null);
-        if (futureLog == null) {
+        if (logs.getLog(partition.topicPartition(), true).isEmpty()) {
             return;
         }
         synchronized (lock) {
-            if (moves.containsKey(partition.topicPartition()) || partition.log() == null) {
+            if (moves.containsKey(partition.topicPartition())) {
+                return;
+            }
+            UnifiedLog futureLog = logs.getLog(partition.topicPartition(), true).orElse(null);
+            if (futureLog == null || partition.log() == null) {
                 return;
             }
             if (Objects.equals(futureLog.topicId().orElse(null), partition.topicId())) {
