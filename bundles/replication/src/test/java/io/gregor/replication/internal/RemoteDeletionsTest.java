@@ -159,7 +159,8 @@ class RemoteDeletionsTest {
                 new RemoteLogNotifier(partition.broker(), broker.remote().manager())) {
             successor.changed(List.of(partition));
             broker.tier(NEW, "x", "y");
-            awaitEmptyQueue();
+            mayDelete.complete(null);
+            PATIENTLY.until(() -> metadata.notifications.contains("stops t-0"));
         }
 
         assertIsTieredAlone(NEW, 2);
@@ -276,6 +277,7 @@ class RemoteDeletionsTest {
 
     /** The manager finds the partition's records by its name, and its tasks still run. */
     private void assertIsTieredAlone(TopicIdPartition partition, int records) throws Exception {
+        assertThat(metadata.stopped).doesNotContain(partition);
         assertThat(broker.remote().segments.count(partition.topicPartition())).isEqualTo(records);
         assertThat(broker.log(partition).logStartOffset()).isZero();
         for (int offset = 0; offset < records; offset++) {
@@ -283,7 +285,6 @@ class RemoteDeletionsTest {
                     .hasValueSatisfying(
                             segment -> assertThat(segment.topicIdPartition()).isEqualTo(partition));
         }
-        assertThat(metadata.stopped).doesNotContain(partition);
         broker.tier(partition, "more");
     }
 }
