@@ -8,6 +8,7 @@ import io.gregor.itest.NodeJmx;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -109,14 +110,15 @@ class HungWriteIT {
         }
     }
 
-    /** Takes the pipe out of the log's folder, and reads the first byte of the snapshot from it. */
+    /** Takes the pipe out of the log's folder, and opens it until the snapshot has arrived. */
     private void endTheHang() throws IOException {
         if (pipe == null || !Files.exists(pipe)) {
             return;
         }
         Path moved = Files.move(pipe, node.home().resolve("pipe"));
-        try (RandomAccessFile reader = new RandomAccessFile(moved.toFile(), "r")) {
-            assertThat(reader.read()).isNotNegative();
+        try (RandomAccessFile bothEnds = new RandomAccessFile(moved.toFile(), "rw");
+                FileInputStream reader = new FileInputStream(bothEnds.getFD())) {
+            await().atMost(DataClients.LIMIT).until(() -> reader.available() > 0);
         }
         Files.delete(moved);
     }
