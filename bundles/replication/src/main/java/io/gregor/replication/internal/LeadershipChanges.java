@@ -90,7 +90,7 @@ final class LeadershipChanges implements AutoCloseable {
         this.deletions = new LogDeletions(broker.logs(), highWatermarks);
         this.remote = broker.remote() == null
                 ? null
-                : new RemoteLogNotifier(broker.remote().manager());
+                : new RemoteLogNotifier(broker, broker.remote().manager());
     }
 
     /** Applies the part of a delta that concerns this broker. */
@@ -317,7 +317,7 @@ final class LeadershipChanges implements AutoCloseable {
         }
         LOGGER.info("deleting partitions: count={}", deleted.size());
         Set<StopPartition> tiered =
-                remote == null ? Set.of() : remote.leaving(online(deleted, Set.of()), delta::topicWasDeleted);
+                remote == null ? Set.of() : remote.leaving(deleted, partitions, delta::topicWasDeleted);
         Set<String> topics = new HashSet<>();
         for (TopicPartition topicPartition : deleted) {
             Partition partition = partitions.remove(topicPartition);

@@ -167,7 +167,7 @@ public final class ReplicaFetcher implements AutoCloseable {
         return delayMs;
     }
 
-    /** A replica that is caught up or in the ISR is never held back: it would delay producers. */
+    /** A replica that is caught up, in the ISR or needed for min ISR is never throttled: producers would wait. */
     private boolean isThrottled(PartitionFetchState state) {
         TopicPartition partition = state.topicPartition();
         return state.lag() != 0
@@ -175,7 +175,10 @@ public final class ReplicaFetcher implements AutoCloseable {
                 && context.broker()
                         .metadata()
                         .getLeaderAndIsr(partition.topic(), partition.partition())
-                        .map(known -> !known.isr().contains(context.broker().id()))
+                        .map(known -> state.partition()
+                                .replicas()
+                                .mayThrottleFetches(
+                                        known.isr(), state.partition().log()))
                         .orElse(true);
     }
 
