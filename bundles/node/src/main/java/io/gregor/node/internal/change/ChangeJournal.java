@@ -3,39 +3,37 @@ package io.gregor.node.internal.change;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the changes of this node in {@code changes.jsonl}, one JSON object a line. An entry is updated by appending a
- * line with the same number. Owned by the reconfiguration thread; any thread may call {@link #entries}.
+ * line with the same number. Refusals are kept apart from the other entries, so that a tool that repeats a wrong
+ * change pushes out nothing that can be undone. Owned by the reconfiguration thread; any thread may call {@link #entries}.
  */
 final class ChangeJournal {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.ChangeJournal");
     private static final String FILE = "changes.jsonl";
     private static final int KEPT = 1000;
-    /** A file with more lines than this is compacted when it is opened. */
-    private static final int MAX_LINES = 3 * KEPT;
+    private static final long KEPT_CHARS_OF_CHANGES = 6L << 20;
+    private static final long KEPT_CHARS_OF_REFUSALS = 4L << 20;
 
-    private final Path file;
+    private final JournalFile file;
     private final TreeMap<Long, JournalLine> lines = new TreeMap<>();
     private volatile List<JournalEntry> entries = List.of();
+    private boolean hasInvalidLine;
+    private long charsSinceForgetting;
 
     private ChangeJournal(Path file) {
-        this.file = file;
+        this.file = new JournalFile(file);
     }
 
     /** Loads the journal. Logs and skips lines that it cannot parse. */
@@ -44,36 +42,42 @@ final class ChangeJournal {
         try {
             journal.load();
         } catch (IOException fault) {
-            LOGGER.warn("the journal of changes cannot be read, starting an empty one: file={}", journal.file, fault);
+            LOGGER.warn(
+                    "the journal of changes cannot be read, starting an empty one: file={}",
+                    journal.file.path(),
+                    fault);
         }
         journal.publishSnapshot();
         return journal;
     }
 
     private void load() throws IOException {
-        byte[] bytes;
+        boolean isWhole;
         try {
-            bytes = Files.readAllBytes(file);
+            isWhole = file.read(this::load);
         } catch (NoSuchFileException first) {
             return;
         }
-        List<String> text = new String(bytes, StandardCharsets.UTF_8).lines().toList();
-        boolean isBroken = bytes.length > 0 && bytes[bytes.length - 1] != '\n';
-        for (String json : text) {
-            try {
-                JournalLine line = JournalLine.parse(json);
-                lines.put(line.entry().number(), line);
-            } catch (IllegalArgumentException | JsonProcessingException broken) {
-                LOGGER.warn(
-                        "skipping an invalid line in the journal of changes: file={} reason={}",
-                        file,
-                        broken.getMessage());
-                isBroken = true;
-            }
-        }
         forgetOldest();
-        if (isBroken || text.size() > MAX_LINES) {
-            compact();
+        if (!isWhole || hasInvalidLine || file.isLong()) {
+            file.replace(lines.values());
+        }
+    }
+
+    private void load(String json) {
+        try {
+            JournalLine line = JournalLine.parse(json).abridged();
+            lines.put(line.entry().number(), line);
+            charsSinceForgetting += line.chars();
+            if (lines.size() > JournalFile.MAX_LINES || charsSinceForgetting > KEPT_CHARS_OF_REFUSALS) {
+                forgetOldest();
+            }
+        } catch (IllegalArgumentException | JsonProcessingException broken) {
+            LOGGER.warn(
+                    "skipping an invalid line in the journal of changes: file={} reason={}",
+                    file.path(),
+                    JournalLine.abridged(String.valueOf(broken.getMessage())));
+            hasInvalidLine = true;
         }
     }
 
@@ -110,45 +114,49 @@ final class ChangeJournal {
     }
 
     /** Adds a change, or replaces the one with its number. Flushes the file before it returns. */
-    void put(JournalLine line) {
+    void put(JournalLine whole) {
+        JournalLine line = whole.abridged();
         lines.put(line.entry().number(), line);
         forgetOldest();
         publishSnapshot();
         try {
-            append(line.json() + "\n", StandardOpenOption.APPEND);
+            file.append(line);
         } catch (IOException fault) {
             LOGGER.warn(
                     "a change cannot be written to the journal: file={} change={}",
-                    file,
+                    file.path(),
                     line.entry().number(),
                     fault);
+            return;
         }
-    }
-
-    private void append(String text, StandardOpenOption how) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, how)) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
+        if (file.isLong()) {
+            try {
+                file.replace(lines.values());
+            } catch (IOException fault) {
+                LOGGER.warn("the journal of changes cannot be shortened: file={}", file.path(), fault);
             }
-            channel.force(true);
         }
-    }
-
-    private void compact() throws IOException {
-        StringBuilder text = new StringBuilder();
-        for (JournalLine line : lines.values()) {
-            text.append(line.json()).append('\n');
-        }
-        Path next = file.resolveSibling(FILE + ".tmp");
-        Files.writeString(next, text);
-        Utils.flushFileIfExists(next);
-        Utils.atomicMoveWithFallback(next, file);
     }
 
     private void forgetOldest() {
-        while (lines.size() > KEPT) {
-            lines.pollFirstEntry();
+        forgetOldest(true, KEPT_CHARS_OF_REFUSALS);
+        forgetOldest(false, KEPT_CHARS_OF_CHANGES);
+        charsSinceForgetting = 0;
+    }
+
+    /** The newest of a kind always stays, and with it the next number. An undo is newer than what it has undone. */
+    private void forgetOldest(boolean isRefusal, long maxChars) {
+        int count = 0;
+        long chars = 0;
+        for (Iterator<JournalLine> each = lines.descendingMap().values().iterator(); each.hasNext(); ) {
+            JournalLine line = each.next();
+            if (line.isRefusal() == isRefusal) {
+                count++;
+                chars += line.chars();
+                if (count > KEPT || (count > 1 && chars > maxChars)) {
+                    each.remove();
+                }
+            }
         }
     }
 

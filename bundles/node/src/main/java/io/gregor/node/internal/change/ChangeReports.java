@@ -147,7 +147,7 @@ final class ChangeReports {
 
     private long write(JournalLine line) {
         journal.put(line);
-        LOGGER.info("change of settings: {}", line.json());
+        LOGGER.info("change of settings: {}", line.abridged().json());
         return line.entry().number();
     }
 

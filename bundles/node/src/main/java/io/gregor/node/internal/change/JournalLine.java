@@ -25,10 +25,79 @@ record JournalLine(JournalEntry entry, long undoes) {
 
     private static final String OF_SETTINGS = "ofSettings";
 
+    private static final String REFUSED = "refused";
+
+    /** A longer entry is abridged. */
+    private static final int MAX_CHARS = 16 * 1024;
+
+    private static final int ABRIDGED_CHARS = 300;
+    private static final int ABRIDGED_KEYS = 10;
+
+    /** What a key and its value take besides their letters. */
+    private static final int CHARS_PER_KEY = 32;
+
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     boolean isApplied() {
         return entry.result().startsWith(APPLIED);
+    }
+
+    /** Whether nothing was stored or changed. */
+    boolean isRefusal() {
+        return entry.result().startsWith(REFUSED);
+    }
+
+    /** About the size of the entry. */
+    long chars() {
+        return entry.who().length() + entry.result().length() + chars(entry.before()) + chars(entry.after());
+    }
+
+    private static long chars(Map<String, String> values) {
+        long chars = 0;
+        for (Map.Entry<String, String> one : values.entrySet()) {
+            chars += CHARS_PER_KEY + one.getKey().length() + one.getValue().length();
+        }
+        return chars;
+    }
+
+    /** Shortens a long entry that was not applied. One that was applied stays whole, because an undo needs its values. */
+    JournalLine abridged() {
+        if (isApplied() || chars() <= MAX_CHARS) {
+            return this;
+        }
+        return new JournalLine(
+                new JournalEntry(
+                        entry.number(),
+                        entry.timeMs(),
+                        abridged(entry.who()),
+                        entry.source(),
+                        entry.scope(),
+                        abridged(entry.before()),
+                        abridged(entry.after()),
+                        abridged(entry.result()),
+                        entry.isOfSettings()),
+                undoes);
+    }
+
+    private static Map<String, String> abridged(Map<String, String> values) {
+        Map<String, String> first = new TreeMap<>();
+        new TreeMap<>(values)
+                .entrySet().stream()
+                        .limit(ABRIDGED_KEYS)
+                        .forEach(one -> first.put(abridged(one.getKey()), abridged(one.getValue())));
+        if (values.size() > ABRIDGED_KEYS) {
+            first.put("(more keys)", Integer.toString(values.size() - ABRIDGED_KEYS));
+        }
+        return first;
+    }
+
+    /** Returns the start of a long text, with its length. */
+    static String abridged(String text) {
+        if (text.length() <= ABRIDGED_CHARS) {
+            return text;
+        }
+        int end = Character.isLowSurrogate(text.charAt(ABRIDGED_CHARS)) ? ABRIDGED_CHARS - 1 : ABRIDGED_CHARS;
+        return text.substring(0, end) + "... (" + text.length() + " characters)";
     }
 
     /** Returns a copy with another result. */
