@@ -7,6 +7,7 @@ import io.gregor.shell.internal.RegisteredCommands;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.felix.service.command.CommandProcessor;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -25,10 +26,10 @@ public final class CommandService implements Commands {
     }
 
     @Override
-    public Commands.Result run(String user, String source, List<String> words) {
+    public Commands.Result run(String user, String source, List<String> words, Predicate<String> seesGroup) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = runner.runWords(words, new Caller(user, source), output, errors);
+        int status = runner.runWords(words, new Caller(user, source, seesGroup), output, errors);
         return new Commands.Result(
                 status, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }

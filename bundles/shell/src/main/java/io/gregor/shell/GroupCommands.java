@@ -1,10 +1,13 @@
 package io.gregor.shell;
 
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.shell.internal.topic.BrokerCalls;
 import io.gregor.shell.internal.topic.Groups;
 import java.util.List;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -30,15 +33,25 @@ public final class GroupCommands {
 
     @Descriptor("groups of the cluster: type, state, members, coordinator, total lag, topics")
     @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
+    public Table list(CommandSession session, String... typed) {
         List<String> filters = LIST.read(typed).from(0);
-        return cluster.with(calls -> new Groups(calls).list()).matching(filters);
+        return Groups.listTable()
+                .filledBy(
+                        filters,
+                        table -> cluster.with(calls -> groups(calls, session).list(table)));
     }
 
     @Descriptor("the partitions of each group: committed offset, end offset, lag, and the client that reads it")
     @Arguments(Table.FILTERS)
-    public Table lag(String... typed) {
+    public Table lag(CommandSession session, String... typed) {
         List<String> filters = LAG.read(typed).from(0);
-        return cluster.with(calls -> new Groups(calls).lag()).matching(filters);
+        return Groups.lagTable()
+                .filledBy(
+                        filters,
+                        table -> cluster.with(calls -> groups(calls, session).lag(table)));
+    }
+
+    private static Groups groups(BrokerCalls calls, CommandSession session) {
+        return new Groups(calls, Caller.of(session).seesGroup());
     }
 }

@@ -31,6 +31,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class TransactionCommands {
     private static final Syntax LIST = Syntax.of(TransactionCommands.class, "transaction", "list");
     private static final long LIMIT_S = 10;
+    private static final int AT_ONCE = 1000;
     private static final Set<String> UNDER_WAY =
             Set.of("Ongoing", "PrepareCommit", "PrepareAbort", "PrepareEpochFence");
 
@@ -76,6 +77,14 @@ public final class TransactionCommands {
                 "TIME-OUT=timeoutMs",
                 "DURATION=durationMs",
                 "PARTITIONS");
+        return table.filledBy(filters, empty -> {
+            for (int from = 0; from < ids.size(); from += AT_ONCE) {
+                describe(present, ids.subList(from, Math.min(ids.size(), from + AT_ONCE)), table);
+            }
+        });
+    }
+
+    private void describe(TransactionCoordinator present, List<String> ids, Table table) {
         await(present.describe(ids)).stream()
                 .filter(one -> one.errorCode() == Errors.NONE.code())
                 .forEach(one -> table.add(
@@ -87,7 +96,6 @@ public final class TransactionCommands {
                         Cell.duration(one.transactionTimeoutMs()),
                         duration(one),
                         partitions(one)));
-        return table.matching(filters);
     }
 
     private Cell duration(TransactionState one) {

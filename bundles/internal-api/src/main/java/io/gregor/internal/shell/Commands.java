@@ -1,9 +1,13 @@
 package io.gregor.internal.shell;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Runs shell commands for another bundle, which has checked the user's rights. Shared: any thread. */
 public interface Commands {
+    /** The start of the note of a table that is too large. */
+    String ROWS_LEFT_OUT = "rows are left out";
+
     /**
      * What a command has printed.
      *
@@ -17,6 +21,7 @@ public interface Commands {
      * @param user who the journal names as the author of a change
      * @param source what the journal names as its source, such as {@code console}
      * @param words the command's name and arguments, which are never interpreted as Gogo syntax
+     * @param seesGroup whether the user may describe a group; the commands ask for nothing about the others
      */
-    Result run(String user, String source, List<String> words);
+    Result run(String user, String source, List<String> words, Predicate<String> seesGroup);
 }

@@ -2,6 +2,7 @@ package io.gregor.shell.internal;
 
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.util.function.Predicate;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.felix.service.command.CommandSession;
 
@@ -10,10 +11,18 @@ import org.apache.felix.service.command.CommandSession;
  *
  * @param user the operating system's user name, or the principal that another bundle has checked
  * @param source how the command has reached the node, for the journal
+ * @param seesGroup whether the user may describe a group
  */
-public record Caller(String user, String source) {
+public record Caller(String user, String source, Predicate<String> seesGroup) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
+
+    private static final Predicate<String> ALL = group -> true;
+
+    /** A user who sees everything. */
+    public Caller(String user, String source) {
+        this(user, source, ALL);
+    }
 
     /** A user of the socket. */
     public Caller(String user) {

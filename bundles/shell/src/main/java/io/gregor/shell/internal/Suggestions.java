@@ -159,7 +159,7 @@ public final class Suggestions {
             Object result = bare instanceof Function command
                     ? command.execute(session, new ArrayList<>(words.subList(1, words.size())))
                     : null;
-            return result instanceof Table table ? Optional.of(table) : Optional.empty();
+            return result instanceof Table table ? Optional.of(table.filled()) : Optional.empty();
         } catch (Exception failed) {
             return Optional.empty();
         }

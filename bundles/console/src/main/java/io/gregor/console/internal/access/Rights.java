@@ -59,6 +59,11 @@ public final class Rights {
                 new Question(operation, type, name), question -> isAllowed(operation, type, name, false));
     }
 
+    /** Whether the user may describe a group. The answer is not kept, because clients can make any number of groups. */
+    public boolean seesGroup(String id) {
+        return seesAll() || isAllowed(AclOperation.DESCRIBE, ResourceType.GROUP, id, false);
+    }
+
     private boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
         return authorization != null && authorization.isAllowed(context(), operation, type, name, false, isLogged);
     }

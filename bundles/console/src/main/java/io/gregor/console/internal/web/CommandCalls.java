@@ -10,18 +10,26 @@ import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.VisibleRows;
 import io.gregor.internal.shell.Commands;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Runs a shell command for a user who may, and returns the part of its JSON that they may see. Immutable. */
+/** Runs a shell command for a user who may, and returns the part of its JSON that they may see. Shared: the threads of the HTTP server. */
 final class CommandCalls {
     /** What the journal names as the source of a change. */
     static final String SOURCE = "console";
 
     private static final int MISUSED = 2;
+    private static final int LARGE_TABLES_AT_ONCE = 2;
+    private static final long WAIT_S = 20;
+
+    /** For the tables of topics and groups, each of which may take a part of the heap. */
+    private final Semaphore largeTables = new Semaphore(LARGE_TABLES_AT_ONCE, true);
 
     private final Supplier<Optional<Commands>> commands;
 
@@ -36,7 +44,9 @@ final class CommandCalls {
         if (!command.isChange()) {
             List<String> arguments = call.parameters("arg");
             check(command, arguments, rights);
-            return visible(execute(command, arguments, rights), rights);
+            return command.need() == Need.LOGIN
+                    ? largeTable(command, arguments, rights)
+                    : visible(execute(command, arguments, rights), rights);
         }
         Errors outcome = Errors.INVALID_REQUEST;
         try {
@@ -50,6 +60,22 @@ final class CommandCalls {
             throw refusal;
         } finally {
             Audit.write(call, rights.user().who(), command.name(), outcome);
+        }
+    }
+
+    private Reply largeTable(AllowedCommand command, List<String> arguments, Rights rights) throws IOException {
+        try {
+            if (!largeTables.tryAcquire(WAIT_S, TimeUnit.SECONDS)) {
+                throw new Refusal(Refusal.UNAVAILABLE, "other tables of topics or groups are being made: try again");
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the console stops");
+        }
+        try {
+            return visible(execute(command, arguments, rights), rights);
+        } finally {
+            largeTables.release();
         }
     }
 
@@ -92,7 +118,7 @@ final class CommandCalls {
         words.addAll(arguments);
         Commands.Result result = commands.get()
                 .orElseThrow(() -> new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops"))
-                .run(rights.user().who(), SOURCE, words);
+                .run(rights.user().who(), SOURCE, words, rights::seesGroup);
         if (result.status() != 0) {
             throw new Refusal(
                     result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED,
@@ -109,7 +135,8 @@ final class CommandCalls {
     /** The notes of a table may name any topic, so only a user who sees all gets them. */
     private static Reply visible(Commands.Result result, Rights rights) throws IOException {
         if (!rights.seesAll() && Call.JSON.readTree(result.output()) instanceof ArrayNode rows) {
-            return new Reply(new VisibleRows(rights).of(rows), List.of());
+            boolean isCut = result.errors().lines().anyMatch(note -> note.startsWith(Commands.ROWS_LEFT_OUT));
+            return new Reply(new VisibleRows(rights).of(rows), isCut ? List.of(Commands.ROWS_LEFT_OUT) : List.of());
         }
         return all(result);
     }

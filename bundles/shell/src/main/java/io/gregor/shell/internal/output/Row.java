@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of a {@link Table}. Owned by the thread that runs the command. */
 public final class Row {
+    private static final int ROW_BYTES = 200;
+    private static final int CELL_BYTES = 130;
+
+    /** The cell, and the copies of the text or JSON on their way to the user. */
+    private static final int BYTES_PER_LETTER = 8;
+
     private final List<Cell> cells;
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
@@ -23,6 +29,15 @@ public final class Row {
 
     String text(int column) {
         return cells.get(column).text();
+    }
+
+    /** About the heap that the row takes until it is printed. */
+    long bytes() {
+        long bytes = ROW_BYTES;
+        for (Cell cell : cells) {
+            bytes += CELL_BYTES + (long) BYTES_PER_LETTER * cell.text().length();
+        }
+        return bytes;
     }
 
     Map<String, @Nullable Object> values() {

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.output;
 
+import io.gregor.internal.shell.Commands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -8,11 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,10 @@ public final class Table implements Output {
     /** The {@code Arguments} of a command that passes them to {@link #matching}. */
     public static final String FILTERS = "[FILTER...]: column=text, column~substring, or a substring of any column";
 
+    /** A longer cell is printed whole, and shifts the rest of its line instead of widening all lines. */
+    static final int MAX_WIDTH = 120;
+
+    private static final int HEAP_DIVISOR = 16;
     private static final String GAP = "  ";
     private static final Pattern FILTER = Pattern.compile("([A-Za-z-]+)([=~])(.*)");
     private static final Pattern NEXT_WORD = Pattern.compile("[- ](.)");
@@ -36,6 +43,11 @@ public final class Table implements Output {
     private String footer = "";
     private String textIfEmpty = "";
     private String field = "";
+    private @Nullable Source source;
+    private Consumer<Row> sink = rows::add;
+    private long leftOut;
+
+    private record Source(Consumer<Table> addsRows, Predicate<Row> isWanted, long maxBytes) {}
 
     /**
      * A table without rows.
@@ -103,7 +115,7 @@ public final class Table implements Output {
                 withText.add(headings.get(i));
             }
         }
-        rows.add(row);
+        sink.accept(row);
         return row;
     }
 
@@ -114,8 +126,48 @@ public final class Table implements Output {
      * @throws IllegalArgumentException if a filter names a column that is not there
      */
     public Table matching(List<String> filters) {
-        rows.removeIf(filter(filters).negate());
+        filled().rows.removeIf(filter(filters).negate());
         return this;
+    }
+
+    /**
+     * For rows that clients can make any number of. They are added when the table is first sorted or read, so that it
+     * keeps the first ones that fit the filters, in the user's order, up to a sixteenth of the heap. A note says how
+     * many are left out. Returns this table.
+     */
+    public Table filledBy(List<String> filters, Consumer<Table> addsRows) {
+        return filledBy(filters, addsRows, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+    }
+
+    Table filledBy(List<String> filters, Consumer<Table> addsRows, long maxBytes) {
+        source = new Source(addsRows, filter(filters), maxBytes);
+        return this;
+    }
+
+    /** Adds the rows of {@link #filledBy} now, unless it has happened. Returns this table. */
+    public Table filled() {
+        fill(some -> {});
+        return this;
+    }
+
+    /** A row is passed on when the next one comes, because {@link Row#with} may add the value to sort by. */
+    private void fill(Consumer<List<Row>> sort) {
+        Source pending = source;
+        if (pending != null) {
+            source = null;
+            BoundedRows bounded = new BoundedRows(pending.isWanted(), sort, pending.maxBytes());
+            sink = row -> {
+                rows.forEach(bounded::add);
+                rows.clear();
+                rows.add(row);
+            };
+            pending.addsRows().accept(this);
+            sink = rows::add;
+            rows.forEach(bounded::add);
+            rows.clear();
+            rows.addAll(bounded.kept());
+            leftOut = bounded.leftOut();
+        }
     }
 
     /** The test that {@link #matching} applies to each row. */
@@ -154,17 +206,22 @@ public final class Table implements Output {
      * @throws IllegalArgumentException if the rows have no such column
      */
     public void sort(String column, boolean isDescending) {
-        if (rows.isEmpty()) {
+        fill(some -> sort(some, column, isDescending));
+        sort(rows, column, isDescending);
+    }
+
+    private void sort(List<Row> some, String column, boolean isDescending) {
+        if (some.isEmpty()) {
             return;
         }
         int heading = headings.indexOf(column.toUpperCase(Locale.ROOT));
         String name = heading >= 0
                 ? names.get(heading)
-                : rows.get(0).values().keySet().stream()
+                : some.get(0).values().keySet().stream()
                         .filter(column::equalsIgnoreCase)
                         .findFirst()
                         .orElseThrow(() -> unknownColumn("sort=" + column));
-        rows.sort(Row.by(name, isDescending));
+        some.sort(Row.by(name, isDescending));
     }
 
     /** The headings of the columns. */
@@ -177,30 +234,41 @@ public final class Table implements Output {
         int column = headings.indexOf(heading);
         return column < 0
                 ? List.of()
-                : rows.stream().map(row -> row.text(column)).toList();
+                : filled().rows.stream().map(row -> row.text(column)).toList();
     }
 
     /** Keeps the first rows. */
     public void cut(int count) {
+        if (count <= filled().rows.size()) {
+            leftOut = 0;
+        }
         rows.subList(Math.min(count, rows.size()), rows.size()).clear();
     }
 
     @Override
     public Object data() {
-        List<?> objects = rows.stream().map(Row::values).toList();
+        List<?> objects = filled().rows.stream().map(Row::values).toList();
         return field.isEmpty() ? objects : Map.of(field, objects);
     }
 
     @Override
     public List<String> notes() {
-        return notes;
+        return filled().leftOut == 0
+                ? notes
+                : Stream.concat(notes.stream(), Stream.of(leftOutNote())).toList();
+    }
+
+    private String leftOutNote() {
+        return Commands.ROWS_LEFT_OUT + ": rows=" + leftOut
+                + " have no room in a sixteenth of the heap; narrow the table with a filter, or with --sort and --top";
     }
 
     /** Draws the table; without rows it is the headings and {@code (none)}. */
     @Override
     public String text() {
+        String below = filled().footer + (leftOut == 0 ? "" : "\n\n" + leftOutNote());
         if (rows.isEmpty()) {
-            return textIfEmpty.isEmpty() ? String.join(GAP, headings) + "\n(none)" + footer : textIfEmpty;
+            return textIfEmpty.isEmpty() ? String.join(GAP, headings) + "\n(none)" + below : textIfEmpty;
         }
         List<List<String>> lines = new ArrayList<>();
         lines.add(headings);
@@ -208,15 +276,18 @@ public final class Table implements Output {
                 .mapToObj(i -> Printable.of(row.text(i)))
                 .toList()));
         int[] widths = new int[headings.size()];
-        lines.forEach(cells ->
-                Arrays.setAll(widths, i -> Math.max(widths[i], cells.get(i).length())));
-        return lines.stream().map(cells -> line(cells, widths)).collect(Collectors.joining("\n")) + footer;
+        lines.forEach(cells -> Arrays.setAll(
+                widths,
+                i -> cells.get(i).length() > MAX_WIDTH
+                        ? widths[i]
+                        : Math.max(widths[i], cells.get(i).length())));
+        return lines.stream().map(cells -> line(cells, widths)).collect(Collectors.joining("\n")) + below;
     }
 
     private String line(List<String> cells, int[] widths) {
         StringJoiner line = new StringJoiner(GAP);
         for (int i = 0; i < widths.length; i++) {
-            String padding = " ".repeat(widths[i] - cells.get(i).length());
+            String padding = " ".repeat(Math.max(0, widths[i] - cells.get(i).length()));
             boolean isRight = alignedRight.contains(headings.get(i)) || !withText.contains(headings.get(i));
             line.add(isRight ? padding + cells.get(i) : cells.get(i) + padding);
         }

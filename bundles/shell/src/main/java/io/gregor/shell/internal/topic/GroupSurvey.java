@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.protocol.types.SchemaException;
@@ -44,33 +46,66 @@ import org.apache.kafka.metadata.PartitionRegistration;
 
 /** Asks all coordinators for their groups with members and offsets. Owned by the thread that runs the command. */
 final class GroupSurvey {
+    private static final int HEAP_DIVISOR = 16;
+
+    /** An offset in the coordinator's response, on the wire, and in its {@link Group}. */
+    private static final int OFFSET_BYTES = 300;
+
+    private static final int MIN_AT_ONCE = 10;
+    private static final int MAX_AT_ONCE = 1000;
+
     private final BrokerCalls calls;
+    private final TreeMap<String, Listed> waiting = new TreeMap<>();
     private final SortedMap<String, Group> groups = new TreeMap<>();
     private final List<Integer> answering = new ArrayList<>();
+
+    private record Listed(ListedGroup group, int coordinator) {}
 
     private GroupSurvey(BrokerCalls calls) {
         this.calls = calls;
     }
 
-    /** Returns the groups by id. */
-    static Collection<Group> ask(BrokerCalls calls) {
+    /** Passes the visible groups on by id, a few at a time, and keeps no offsets of earlier ones. */
+    static void ask(BrokerCalls calls, Predicate<String> isVisible, Consumer<Collection<Group>> each) {
         GroupSurvey survey = new GroupSurvey(calls);
-        survey.list();
+        survey.list(isVisible);
         survey.checkRights();
-        survey.offsets();
-        survey.classicMembers();
-        survey.consumerMembers();
-        return survey.groups.values();
+        long atOnce = survey.groupsAtOnce();
+        while (!survey.waiting.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            survey.groups.clear();
+            while (survey.groups.size() < atOnce && !survey.waiting.isEmpty()) {
+                Listed next = survey.waiting.pollFirstEntry().getValue();
+                survey.groups.put(next.group().groupId(), new Group(next.group(), next.coordinator()));
+            }
+            survey.offsets();
+            survey.classicMembers();
+            survey.consumerMembers();
+            each.accept(survey.groups.values());
+        }
+        if (!survey.waiting.isEmpty()) {
+            calls.note("groups=" + survey.waiting.size() + " are missing: the command took too long");
+        }
     }
 
-    private void list() {
+    /** A group may have an offset for each partition of the cluster. */
+    private long groupsAtOnce() {
+        long partitions = calls.image().topics().topicsById().values().stream()
+                .mapToLong(topic -> topic.partitions().size())
+                .sum();
+        long fitting = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / OFFSET_BYTES / Math.max(1, partitions);
+        return Math.max(MIN_AT_ONCE, Math.min(MAX_AT_ONCE, fitting));
+    }
+
+    private void list(Predicate<String> isVisible) {
         Map<Integer, ListGroupsRequest.Builder> requests = new HashMap<>();
         calls.brokers().forEach(id -> requests.put(id, new ListGroupsRequest.Builder(new ListGroupsRequestData())));
         calls.ask(requests, ListGroupsResponse.class, BrokerCalls.READ_TIMEOUT_MS)
                 .forEach((id, response) -> {
                     answering.add(id);
                     if (calls.isFine(response.data().errorCode(), "groups of broker " + id)) {
-                        response.data().groups().forEach(listed -> groups.put(listed.groupId(), new Group(listed, id)));
+                        response.data().groups().stream()
+                                .filter(listed -> isVisible.test(listed.groupId()))
+                                .forEach(listed -> waiting.put(listed.groupId(), new Listed(listed, id)));
                     }
                 });
         TopicImage offsets = calls.image().topics().getTopic(Topic.GROUP_METADATA_TOPIC_NAME);

@@ -2,51 +2,34 @@ package io.gregor.shell.internal.topic;
 
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** The tables of {@code group:list} and {@code group:lag}. Owned by the thread that runs the command. */
 public final class Groups {
     private final BrokerCalls calls;
-    private final Collection<Group> groups;
-    private final Map<TopicPartition, Long> ends;
+    private final Predicate<String> isVisible;
+    private Map<TopicPartition, Long> ends = Map.of();
 
-    /** Asks the coordinators, and then the leaders, so that no committed offset is newer than its end offset. */
-    public Groups(BrokerCalls calls) {
+    /** Asks nothing yet. */
+    public Groups(BrokerCalls calls, Predicate<String> isVisible) {
         this.calls = calls;
-        this.groups = GroupSurvey.ask(calls);
-        this.ends = Offsets.end(
-                calls,
-                groups.stream().flatMap(group -> group.partitions().stream()).collect(Collectors.toSet()));
+        this.isVisible = isVisible;
     }
 
-    /** A row for each group. */
-    public Table list() {
-        Table table = new Table("GROUP", "TYPE", "STATE", "MEMBERS", "COORDINATOR", "LAG", "TOPICS")
+    /** The columns for {@link #list}. */
+    public static Table listTable() {
+        return new Table("GROUP", "TYPE", "STATE", "MEMBERS", "COORDINATOR", "LAG", "TOPICS")
                 .alignRight("MEMBERS", "LAG");
-        for (Group group : groups) {
-            table.add(
-                            group.id(),
-                            group.type(),
-                            group.listed.groupState(),
-                            group.members,
-                            group.coordinator,
-                            totalLag(group),
-                            Cell.list(group.partitions().stream()
-                                    .map(TopicPartition::topic)
-                                    .distinct()
-                                    .toList()))
-                    .with("protocol", Cell.orNone(group.listed.protocolType()));
-        }
-        return calls.withNotes(table);
     }
 
-    /** A row for each partition of each group. */
-    public Table lag() {
-        Table table = new Table(
+    /** The columns for {@link #lag(Table)}. */
+    public static Table lagTable() {
+        return new Table(
                         "GROUP",
                         "TOPIC",
                         "PART=partition",
@@ -56,7 +39,28 @@ public final class Groups {
                         "CLIENT-ID",
                         "HOST")
                 .alignRight("COMMITTED", "END", "LAG");
-        for (Group group : groups) {
+    }
+
+    /** Adds a row for each group. Returns the table. */
+    public Table list(Table table) {
+        forEach(group -> table.add(
+                        group.id(),
+                        group.type(),
+                        group.listed.groupState(),
+                        group.members,
+                        group.coordinator,
+                        totalLag(group),
+                        Cell.list(group.partitions().stream()
+                                .map(TopicPartition::topic)
+                                .distinct()
+                                .toList()))
+                .with("protocol", Cell.orNone(group.listed.protocolType())));
+        return calls.withNotes(table);
+    }
+
+    /** Adds a row for each partition of each group. Returns the table. */
+    public Table lag(Table table) {
+        forEach(group -> {
             for (TopicPartition partition : group.partitions()) {
                 Optional<Group.Owner> owner = Optional.ofNullable(group.owners.get(partition));
                 table.add(
@@ -69,8 +73,20 @@ public final class Groups {
                         owner.map(Group.Owner::clientId).orElse(null),
                         owner.map(one -> one.host().replaceFirst("^/", "")).orElse(null));
             }
-        }
+        });
         return calls.withNotes(table);
+    }
+
+    /** Asks the coordinators, and then the leaders, so that no committed offset is newer than its end offset. */
+    private void forEach(Consumer<Group> action) {
+        GroupSurvey.ask(calls, isVisible, groups -> {
+            ends = Offsets.end(
+                    calls,
+                    groups.stream()
+                            .flatMap(group -> group.partitions().stream())
+                            .collect(Collectors.toSet()));
+            groups.forEach(action);
+        });
     }
 
     private Cell lag(Group group, TopicPartition partition) {
