@@ -1,6 +1,7 @@
 package io.gregor.groups;
 
 import io.gregor.groups.internal.Coordinators;
+import io.gregor.groups.internal.GroupAdmission;
 import io.gregor.groups.internal.GroupCoordinatorAdapter;
 import io.gregor.groups.internal.LiveAuthorizer;
 import io.gregor.groups.internal.PartitionMetadataClients;
@@ -23,15 +24,21 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.room.CoordinatorKind;
+import io.gregor.internal.room.CoordinatorLedger;
+import io.gregor.internal.room.CoordinatorRoom;
+import io.gregor.internal.room.HeapShares;
 import io.gregor.internal.transactions.TransactionVerification;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.GroupCoordinatorService;
+import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorMetrics;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.share.persister.Persister;
@@ -61,6 +68,8 @@ public final class GroupCoordination {
     private final RunningCoordinator<GroupCoordinatorService> running;
     private final GroupConfigManager configs;
     private final Parts parts;
+    private final CoordinatorLedger ledger;
+    private final CoordinatorRoom room;
     private final PendingCalls calls = new PendingCalls();
     private final PartitionMetadataClient endOffsets;
     private final DeferredRegistration<GroupCoordinator> registration;
@@ -79,6 +88,7 @@ public final class GroupCoordination {
             @Reference Replicas replicas,
             @Reference LiveGroupSettings settings,
             @Reference LateVerification verification,
+            @Reference HeapShares shares,
             @Reference BrokerClients clients,
             @Reference(target = "(role=broker)") Persister persister,
             @Reference(target = "(role=broker)") Timer timer,
@@ -95,10 +105,15 @@ public final class GroupCoordination {
                 Relay.of(PartitionMetadataClient.class, endOffsets, before.map(Parts::endOffsets)),
                 Relay.of(TransactionVerification.class, verification, before.map(Parts::verification)));
         Coordinators coordinators = new Coordinators(config.nodeId(), settings.values(), metrics, replicas);
+        this.ledger =
+                left.map(GroupCoordinatorState::ledger).orElseGet(() -> new CoordinatorLedger(CoordinatorKind.GROUPS));
         this.running = left.map(GroupCoordinatorState::running)
-                .orElseGet(() -> EngineThread.call(() -> coordinators.groups(configs, parts)));
+                .orElseGet(() -> EngineThread.call(() -> coordinators.groups(configs, parts, ledger)));
         GroupCoordinator coordinator = running.coordinator();
-        this.registration = new DeferredRegistration<>(context, Role.BROKER, GroupCoordinator.class, coordinator);
+        this.room = new CoordinatorRoom(ledger, shares, coordinator::partitionFor, Time.SYSTEM);
+        room.measure(metrics, GroupCoordinatorMetrics.METRICS_GROUP);
+        this.registration = new DeferredRegistration<>(
+                context, Role.BROKER, GroupCoordinator.class, GroupAdmission.before(coordinator, room));
         this.configsRegistration = new DeferredRegistration<>(context, Role.BROKER, GroupConfigManager.class, configs);
         this.endOffsetsRegistration =
                 new DeferredRegistration<>(context, Role.BROKER, PartitionMetadataClient.class, endOffsets);
@@ -132,9 +147,10 @@ public final class GroupCoordination {
         subscription.close();
         Coordinators.leave(
                 slot,
-                subscription.applied().map(image -> new GroupCoordinatorState(running, configs, parts, image)),
+                subscription.applied().map(image -> new GroupCoordinatorState(running, configs, parts, ledger, image)),
                 running.writer(),
                 running.coordinator()::shutdown);
+        room.close();
         calls.close();
         Utils.closeQuietly(endOffsets, "partition metadata client");
     }

@@ -2,10 +2,11 @@ package io.gregor.prometheus;
 
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.prometheus.internal.GroupLag;
+import io.gregor.internal.room.HeapShare;
+import io.gregor.internal.room.HeapShares;
+import io.gregor.prometheus.internal.Lag;
 import io.gregor.prometheus.internal.LagReader;
 import java.time.Duration;
-import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.server.util.PartitionMetadataClient;
@@ -28,25 +29,29 @@ public final class CoordinatedGroups {
     private final GroupCoordinator coordinator;
     private final PartitionMetadataClient leaders;
     private final Replicas replicas;
+    private final HeapShares shares;
 
     /** Reads nothing yet. */
     @Activate
     public CoordinatedGroups(
             @Reference GroupCoordinator coordinator,
             @Reference PartitionMetadataClient leaders,
-            @Reference Replicas replicas) {
+            @Reference Replicas replicas,
+            @Reference HeapShares shares) {
         this.coordinator = coordinator;
         this.leaders = leaders;
         this.replicas = replicas;
+        this.shares = shares;
     }
 
     /** Empty while the coordinator or its client stops. */
-    List<GroupLag> lag() {
+    Lag lag() {
         try {
-            return EngineThread.call(new LagReader(coordinator, leaders, this::highWatermark, LIMIT)::read);
+            LagReader reader = new LagReader(coordinator, leaders, this::highWatermark, LIMIT);
+            return EngineThread.call(() -> reader.read(shares.maxBytes(HeapShare.LAG_METRICS)));
         } catch (RuntimeException fault) {
             LOGGER.debug("consumer lag could not be read", fault);
-            return List.of();
+            return Lag.NONE;
         }
     }
 

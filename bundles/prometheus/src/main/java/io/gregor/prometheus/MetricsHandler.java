@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.gregor.internal.plugin.Plugins;
-import io.gregor.prometheus.internal.GroupLag;
+import io.gregor.prometheus.internal.Lag;
 import io.gregor.prometheus.internal.Page;
 import io.gregor.prometheus.internal.ScrapeRequest;
 import io.gregor.prometheus.internal.Scraper;
@@ -109,9 +109,9 @@ public final class MetricsHandler implements HttpHandler {
         return known == null ? List.of() : known.list();
     }
 
-    private List<GroupLag> lag() {
+    private Lag lag() {
         CoordinatedGroups known = groups;
-        return known == null ? List.of() : known.lag();
+        return known == null ? Lag.NONE : known.lag();
     }
 
     private static void refuse(HttpExchange exchange, int status, String reason) throws IOException {

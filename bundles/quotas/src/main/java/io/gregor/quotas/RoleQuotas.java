@@ -16,6 +16,7 @@ import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.ReplicationQuotas;
+import io.gregor.internal.room.HeapShares;
 import io.gregor.quotas.internal.ClientQuotaSubscriber;
 import io.gregor.quotas.internal.ManagedQuotas;
 import io.gregor.quotas.internal.QuotaCallbackSubscription;
@@ -66,6 +67,7 @@ public final class RoleQuotas {
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
+            @Reference HeapShares shares,
             @Reference Metrics metrics) {
         this.role = Role.of(String.valueOf(properties.get(Role.PROPERTY)));
         this.services = new ServiceRegistrations(context, role);
@@ -77,7 +79,7 @@ public final class RoleQuotas {
         var values = callback == null ? config.values() : callback.asConfig();
         this.managers = EngineThread.call(
                 () -> QuotaFactory.instantiate(values, metrics, Time.SYSTEM, prefix, role.property()));
-        this.quotas = new ManagedQuotas(managers, metrics, prefix, Time.SYSTEM);
+        this.quotas = new ManagedQuotas(managers, metrics, shares, prefix, Time.SYSTEM);
         this.subscriber = new ClientQuotaSubscriber(quotas, role == Role.BROKER ? managers : null, config.nodeId());
         this.slot = Handover.NODE.slot(ClientQuotaLimits.class, role);
         slot.left().ifPresent(limits -> EngineThread.run(() -> subscriber.takeOver(limits)));

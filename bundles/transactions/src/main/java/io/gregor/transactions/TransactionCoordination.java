@@ -16,6 +16,10 @@ import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.TicklessTimer;
+import io.gregor.internal.room.CoordinatorKind;
+import io.gregor.internal.room.CoordinatorLedger;
+import io.gregor.internal.room.CoordinatorRoom;
+import io.gregor.internal.room.HeapShares;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.internal.transactions.TransactionMarkers;
 import io.gregor.transactions.internal.CoordinatorRuntimeFactory;
@@ -36,6 +40,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
 import org.apache.kafka.server.metrics.KafkaMetricsGroup;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -82,6 +87,7 @@ public final class TransactionCoordination {
     private final TxnMarkerSenderThread channel;
     private final MarkerSender sender;
     private final InheritedShards inherited;
+    private final CoordinatorRoom room;
     private final TransactionStateManager stateManager;
     private final DeferredRegistration<TransactionCoordinator> registration;
     private final MetadataSubscription subscription;
@@ -101,6 +107,7 @@ public final class TransactionCoordination {
             @Reference Metrics metrics,
             @Reference MetadataFeed feed,
             @Reference(target = "(role=broker)") Replicas replicas,
+            @Reference HeapShares shares,
             @Reference BrokerClients clients) {
         CoordinatorSettings settings = CoordinatorSettings.of(config);
         PartitionLeaders leaders = new PartitionLeaders(clients::listener);
@@ -115,7 +122,8 @@ public final class TransactionCoordination {
 
         this.sender = new MarkerSender(settings.brokerId(), leaders, () -> localMarkers, channel);
         sender.inherit(left.markersInFlight());
-        CoordinatorRuntimeFactory runtimes = new CoordinatorRuntimeFactory(settings, metrics, timer, replicas);
+        CoordinatorLedger ledger = new CoordinatorLedger(CoordinatorKind.TRANSACTIONS);
+        CoordinatorRuntimeFactory runtimes = new CoordinatorRuntimeFactory(settings, metrics, timer, replicas, ledger);
         var loader = EngineThread.call(runtimes::loader);
         this.inherited = new InheritedShards(
                 left.shards(),
@@ -129,6 +137,8 @@ public final class TransactionCoordination {
                 sender,
                 leaders::serverVersion,
                 Time.SYSTEM));
+        this.room = new CoordinatorRoom(ledger, shares, stateManager::partitionFor, Time.SYSTEM);
+        room.measure(metrics, TransactionStateManagerConfig.METRICS_GROUP);
         gauges.newGauge(UNKNOWN_DESTINATIONS, sender::unknownDestinations);
         gauges.newGauge(COMPLETIONS_TO_RETRY, sender::completionsToRetry);
         this.registration = new DeferredRegistration<>(
@@ -136,7 +146,7 @@ public final class TransactionCoordination {
                 Role.BROKER,
                 TransactionCoordinator.class,
                 new TransactionCoordinatorService(
-                        stateManager, settings, this::newProducerId, leaders::serverVersion, Time.SYSTEM));
+                        stateManager, settings, this::newProducerId, leaders::serverVersion, room, Time.SYSTEM));
         CoordinatorSubscriber subscriber = new CoordinatorSubscriber(
                 settings.brokerId(),
                 Topic.TRANSACTION_STATE_TOPIC_NAME,
@@ -164,6 +174,7 @@ public final class TransactionCoordination {
     public void stop() {
         registration.close();
         subscription.close();
+        room.close();
         gauges.removeMetric(UNKNOWN_DESTINATIONS);
         gauges.removeMetric(COMPLETIONS_TO_RETRY);
         EngineThread.run(Handover.NODE.isNodeRunning() ? this::handOver : this::stopThreads);

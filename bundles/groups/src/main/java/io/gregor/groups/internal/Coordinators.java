@@ -9,6 +9,7 @@ import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.ReplicaWriter;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.TicklessTimer;
+import io.gregor.internal.room.CoordinatorLedger;
 import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.internals.Plugin;
@@ -37,7 +38,7 @@ import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Replicas replicas) {
     /** Builds the group coordinator, which serves all group types. */
     public RunningCoordinator<GroupCoordinatorService> groups(
-            GroupConfigManager configs, GroupCoordinatorState.Parts parts) {
+            GroupConfigManager configs, GroupCoordinatorState.Parts parts, CoordinatorLedger ledger) {
         CoordinatorWriter writer =
                 new ReplicaWriter(replicas, parts.verification().proxy());
         GroupCoordinatorConfig config = new GroupCoordinatorConfig(live);
@@ -46,8 +47,8 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
         GroupCoordinatorService coordinator = new GroupCoordinatorService.Builder(nodeId, config)
                 .withTime(Time.SYSTEM)
                 .withTimer(TicklessTimer.withReaper("group-coordinator"))
-                .withLoader(loader)
-                .withWriter(writer)
+                .withLoader(ledger.counting(loader, new GroupCoordinatorRecordSerde()))
+                .withWriter(ledger.counting(writer))
                 .withCoordinatorRuntimeMetrics(new GroupCoordinatorRuntimeMetrics(metrics))
                 .withGroupCoordinatorMetrics(new GroupCoordinatorMetrics(KafkaYammerMetrics.defaultRegistry(), metrics))
                 .withGroupConfigManager(configs)

@@ -5,6 +5,10 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.internal.room.FullShareWarning;
+import io.gregor.internal.room.HeapShare;
+import io.gregor.internal.room.HeapShares;
 import io.gregor.internal.security.TokenRequests;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
@@ -13,25 +17,42 @@ import org.apache.kafka.common.requests.CreateDelegationTokenRequest;
 import org.apache.kafka.common.requests.CreateDelegationTokenResponse;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.utils.Time;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
  * CreateDelegationToken: the controller creates a token for the requester, or for another owner if the requester has
- * the CreateTokens permission (KIP-48, KIP-373). Immutable.
+ * the CreateTokens permission (KIP-48, KIP-373). Every node keeps every token, so there is a bound. Shared: handler threads.
  */
 @Component
 @ServesApi(api_key = 38, api_brief = true)
 public final class CreateDelegationTokenHandler implements RequestHandler {
+    /** A token with its SCRAM credentials. */
+    private static final long TOKEN_BYTES = 2000;
+
     private final Authorization authorization;
     private final Forwarding forwarding;
+    private final ServedMetadata metadata;
+    private final HeapShares shares;
+    private final FullShareWarning warning;
 
     @Activate
     public CreateDelegationTokenHandler(
-            @Reference(target = "(role=broker)") Authorization authorization, @Reference Forwarding forwarding) {
+            @Reference(target = "(role=broker)") Authorization authorization,
+            @Reference Forwarding forwarding,
+            @Reference(target = "(role=broker)") ServedMetadata metadata,
+            @Reference HeapShares shares) {
         this.authorization = authorization;
         this.forwarding = forwarding;
+        this.metadata = metadata;
+        this.shares = shares;
+        this.warning = new FullShareWarning(
+                HeapShare.DELEGATION_TOKENS,
+                shares,
+                "let the application reuse its token, and expire unused ones with kafka-delegation-tokens.sh",
+                Time.SYSTEM);
     }
 
     @Override
@@ -61,6 +82,15 @@ public final class CreateDelegationTokenHandler implements RequestHandler {
         }
         boolean areUsers =
                 body.renewers().stream().allMatch(renewer -> KafkaPrincipal.USER_TYPE.equals(renewer.principalType()));
-        return areUsers ? Errors.NONE : Errors.INVALID_PRINCIPAL_TYPE;
+        if (!areUsers) {
+            return Errors.INVALID_PRINCIPAL_TYPE;
+        }
+        long usedBytes =
+                TOKEN_BYTES * metadata.image().delegationTokens().tokens().size();
+        if (usedBytes >= shares.maxBytes(HeapShare.DELEGATION_TOKENS)) {
+            warning.log("a new delegation token is refused", request.context(), null, usedBytes);
+            return Errors.POLICY_VIOLATION;
+        }
+        return Errors.NONE;
     }
 }

@@ -3,6 +3,8 @@ package io.gregor.handlers.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.api.RequestHandler;
+import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.testing.Fake;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeRequest;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData.DescribeDelegationTokenOwner;
 import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
 import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
+import org.apache.kafka.common.metadata.DelegationTokenRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.CreateDelegationTokenRequest;
@@ -32,6 +35,9 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
 import org.apache.kafka.common.security.token.delegation.TokenInformation;
 import org.apache.kafka.common.security.token.delegation.internals.DelegationTokenCache;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.security.DelegationTokenManager;
 import org.apache.kafka.server.config.DelegationTokenManagerConfigs;
 import org.jspecify.annotations.Nullable;
@@ -46,23 +52,51 @@ class DelegationTokenHandlersTest {
 
     private final FakeAuthorization rights = new FakeAuthorization();
     private final RecordingForwarding forwarded = new RecordingForwarding();
+    private long maxBytes = 2001;
+    private MetadataImage image = MetadataImage.EMPTY;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void aTokenIsMadeByTheController(int version) {
         FakeRequest request = known(create(version, null, "User"));
 
-        new CreateDelegationTokenHandler(rights, forwarded).handle(request);
+        creator(rights).handle(request);
 
         assertThat(forwarded.requests()).containsExactly(request);
         assertThat(request.answers()).isEmpty();
     }
 
     @Test
+    void beyondTheBoundNoTokenIsMadeUntilItIsRaised() {
+        MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
+        for (String id : List.of("one", "two")) {
+            delta.replay(new DelegationTokenRecord()
+                    .setTokenId(id)
+                    .setOwner("User:alice")
+                    .setRequester("User:alice"));
+        }
+        image = delta.apply(MetadataProvenance.EMPTY);
+        FakeRequest refused = known(create(3, null, "User"));
+        FakeRequest later = known(create(3, null, "User"));
+
+        creator(rights).handle(refused);
+        maxBytes *= 3;
+        creator(rights).handle(later);
+
+        assertThat(refused.answer(CreateDelegationTokenResponse.class).error()).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(forwarded.requests()).containsExactly(later);
+    }
+
+    private CreateDelegationTokenHandler creator(FakeAuthorization authorization) {
+        return new CreateDelegationTokenHandler(
+                authorization, forwarded, Fake.of(ServedMetadata.class, Map.of("image", image)), share -> maxBytes);
+    }
+
+    @Test
     void aTokenForAnotherNeedsThePermission() {
         FakeRequest request = known(create(3, "bob", "User"));
 
-        new CreateDelegationTokenHandler(rights.deny("CREATE_TOKENS USER User:bob"), forwarded).handle(request);
+        creator(rights.deny("CREATE_TOKENS USER User:bob")).handle(request);
 
         var response = request.answer(CreateDelegationTokenResponse.class).data();
         assertThat(response.errorCode()).isEqualTo(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code());
@@ -76,7 +110,7 @@ class DelegationTokenHandlersTest {
     void renewersAreUsers() {
         FakeRequest request = known(create(3, null, "Group"));
 
-        new CreateDelegationTokenHandler(rights, forwarded).handle(request);
+        creator(rights).handle(request);
 
         assertThat(request.answer(CreateDelegationTokenResponse.class).error())
                 .isEqualTo(Errors.INVALID_PRINCIPAL_TYPE);
@@ -93,7 +127,7 @@ class DelegationTokenHandlersTest {
                         .build((short) 2));
         FakeRequest describe = unknown(describe(3, null));
 
-        new CreateDelegationTokenHandler(rights, forwarded).handle(create);
+        creator(rights).handle(create);
         new RenewDelegationTokenHandler(forwarded).handle(renew);
         new ExpireDelegationTokenHandler(forwarded).handle(expire);
         new DescribeDelegationTokenHandler(rights, tokens("secret")).handle(describe);

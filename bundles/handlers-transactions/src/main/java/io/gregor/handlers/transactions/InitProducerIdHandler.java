@@ -86,7 +86,12 @@ public final class InitProducerIdHandler implements RequestHandler {
         }
         boolean hasId = data.producerId() != RecordBatch.NO_PRODUCER_ID;
         boolean hasEpoch = data.producerEpoch() != RecordBatch.NO_PRODUCER_EPOCH;
-        return hasId == hasEpoch ? Errors.NONE : Errors.INVALID_REQUEST;
+        if (hasId != hasEpoch) {
+            return Errors.INVALID_REQUEST;
+        }
+        return transactionalId == null || coordinator.admits(context, transactionalId)
+                ? Errors.NONE
+                : Errors.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
     private boolean may(RequestContext context, AclOperation operation, String transactionalId) {

@@ -17,6 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.apache.kafka.coordinator.transaction.InitProducerIdResult;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.common.TransactionVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,11 @@ final class FakeCoordinator implements TransactionCoordinator {
     private <T> CompletableFuture<T> complete(String call, T value) {
         calls.add(call);
         return fault == null ? CompletableFuture.completedFuture(value) : CompletableFuture.failedFuture(fault);
+    }
+
+    @Override
+    public boolean admits(AuthorizableRequestContext client, String transactionalId) {
+        return !transactionalId.equals("no-room");
     }
 
     @Override

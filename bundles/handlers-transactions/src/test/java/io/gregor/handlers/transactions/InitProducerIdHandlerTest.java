@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeRequest;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -37,6 +38,14 @@ class InitProducerIdHandlerTest {
         assertThat(response.producerId()).isEqualTo(9);
         assertThat(response.producerEpoch()).isEqualTo((short) 4);
         assertThat(coordinator.calls()).containsExactly("init tx 5000 2pc=false had=nothing");
+    }
+
+    @Test
+    void anIdWithoutRoomGetsARetriableErrorAndNeverReachesTheCoordinator() {
+        data.setTransactionalId("no-room");
+
+        assertThat(handle(4).answer()).isInstanceOf(CoordinatorLoadInProgressException.class);
+        assertThat(coordinator.calls()).isEmpty();
     }
 
     @Test

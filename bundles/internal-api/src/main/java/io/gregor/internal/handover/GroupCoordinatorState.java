@@ -1,5 +1,6 @@
 package io.gregor.internal.handover;
 
+import io.gregor.internal.room.CoordinatorLedger;
 import io.gregor.internal.transactions.TransactionVerification;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.GroupCoordinatorService;
@@ -11,12 +12,14 @@ import org.apache.kafka.server.util.PartitionMetadataClient;
 /**
  * The group coordinator, with all groups and offsets in its memory. Immutable; its parts are not.
  *
+ * @param ledger counts what the coordinator loads and writes
  * @param image the last metadata that it has received
  */
 public record GroupCoordinatorState(
         RunningCoordinator<GroupCoordinatorService> running,
         GroupConfigManager configs,
         Parts parts,
+        CoordinatorLedger ledger,
         MetadataImage image) {
     /**
      * What the coordinator calls.

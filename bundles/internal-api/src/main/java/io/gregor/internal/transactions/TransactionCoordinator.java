@@ -13,6 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.apache.kafka.coordinator.transaction.InitProducerIdResult;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.common.TransactionVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,12 @@ import org.jspecify.annotations.Nullable;
 public interface TransactionCoordinator {
     /** The partition of {@code __transaction_state} that a transactional id belongs to. */
     int partitionFor(String transactionalId);
+
+    /**
+     * Whether this id is known, or there is room for a new one. Logs a refusal. The caller then responds with
+     * COORDINATOR_LOAD_IN_PROGRESS instead of calling {@link #initProducerId}.
+     */
+    boolean admits(AuthorizableRequestContext client, String transactionalId);
 
     /**
      * Assigns a producer id and epoch, and fences earlier producers with the same transactional id. If a transaction is

@@ -33,7 +33,7 @@ final class Catalog {
     }
 
     /** Follows the metrics that have come and gone. Without {@code groups}, their series stay as they are. */
-    void update(Changes changes, @Nullable List<GroupLag> groups) {
+    void update(Changes changes, @Nullable Lag groups) {
         yammer.update(changes.ofYammer());
         beans.update(changes.ofBeans());
         kafka.update(List.copyOf(sources.kafka().metrics().values()));

@@ -12,16 +12,20 @@ import org.jspecify.annotations.Nullable;
 /** The series of consumer groups, under the names of kafka_exporter. Owned by the thread that scrapes. */
 final class LagMetrics {
     static final String PREFIX = "kafka_consumergroup_";
+    static final String LEFT_OUT = "gregor_lag_groups_left_out";
 
     private final Rows<String, GroupLag> groups;
     private final Rows<TopicKey, TopicLag> topics;
     private final Rows<PartitionKey, PartitionLag> partitions;
+    private final Families.Group<String> gaps;
+    private int leftOut;
 
     private record TopicKey(String group, String topic) {}
 
     private record PartitionKey(String group, String topic, int partition) {}
 
     LagMetrics(Families families) {
+        gaps = families.group(name -> List.of(Series.number(new Name(name, Map.of()), Type.GAUGE, () -> leftOut)));
         groups = new Rows<>(families, group -> Map.of("consumergroup", group), Map.of("members", GroupLag::members));
         topics = new Rows<>(
                 families,
@@ -33,10 +37,12 @@ final class LagMetrics {
                 Map.of("current_offset", PartitionLag::offset, "lag", PartitionLag::lag));
     }
 
-    void update(List<GroupLag> all) {
+    void update(Lag all) {
+        leftOut = all.leftOut();
+        gaps.update(leftOut == 0 ? List.of() : List.of(LEFT_OUT));
         List<Rows<?, ?>> tables = List.of(groups, topics, partitions);
         tables.forEach(rows -> rows.current.clear());
-        for (GroupLag group : all) {
+        for (GroupLag group : all.groups()) {
             groups.current.put(group.group(), group);
             for (TopicLag topic : group.topics()) {
                 topics.current.put(new TopicKey(group.group(), topic.topic()), topic);

@@ -5,6 +5,7 @@ import io.gregor.prometheus.internal.GroupLag.TopicLag;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
@@ -31,6 +33,7 @@ import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.server.util.PartitionMetadataClient;
 import org.apache.kafka.server.util.PartitionMetadataClient.OffsetResponse;
@@ -40,16 +43,31 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the lag of the groups that this broker coordinates, once. Owned by the thread that scrapes. Leaves out what has
- * no answer within the time limit, so that a broker that hangs does not take the other metrics with it.
+ * no answer within the time limit, so that a broker that hangs does not take the other metrics with it. Leaves
+ * out the groups whose series have no room, first those without members.
  */
 public final class LagReader {
     private static final Logger LOGGER = LoggerFactory.getLogger(LagReader.class);
     private static final List<String> TYPES = List.of("classic", "consumer", "streams");
+    private static final Comparator<ListedGroup> ACTIVE_FIRST = Comparator.comparing(
+                    (ListedGroup group) -> "Empty".equalsIgnoreCase(group.groupState()))
+            .thenComparing(ListedGroup::groupId);
+
+    /** The groups whose offsets are asked for together. */
+    private static final int AT_ONCE = 64;
+
+    /** A series with its row, and its line in the buffer and in two pages. */
+    private static final long SERIES_BYTES = 600;
+
+    private static final long BYTES_PER_LETTER = 4;
 
     private final GroupCoordinator coordinator;
     private final PartitionMetadataClient leaders;
     private final Function<TopicPartition, @Nullable Long> localEnd;
     private final long deadlineNs;
+
+    /** Earlier, so that there is time for the members and the ends of the groups that were read. */
+    private final long offsetsDeadlineNs;
 
     /**
      * @param localEnd returns the high watermark of a partition that this broker leads, and otherwise null
@@ -63,17 +81,27 @@ public final class LagReader {
         this.leaders = leaders;
         this.localEnd = localEnd;
         this.deadlineNs = System.nanoTime() + limit.toNanos();
+        this.offsetsDeadlineNs = deadlineNs - limit.toNanos() / 4;
     }
 
-    /** Blocks for at most the time limit. */
-    public List<GroupLag> read() {
+    /**
+     * Blocks for at most the time limit.
+     *
+     * @param maxBytes the heap for the series; a group is reported whole or not at all
+     */
+    public Lag read(long maxBytes) {
         ListGroupsResponseData listed = await(coordinator.listGroups(
                 context(ApiKeys.LIST_GROUPS), new ListGroupsRequestData().setTypesFilter(TYPES)));
         if (listed == null) {
-            return List.of();
+            return Lag.NONE;
         }
-        List<OffsetFetchResponseGroup> offsets = offsets(listed.groups());
-        Map<String, Integer> members = members(listed.groups());
+        List<ListedGroup> groups = listed.groups().stream().sorted(ACTIVE_FIRST).toList();
+        List<OffsetFetchResponseGroup> offsets = offsetsThatFit(groups, maxBytes);
+        Set<String> reported =
+                offsets.stream().map(OffsetFetchResponseGroup::groupId).collect(Collectors.toSet());
+        Map<String, Integer> members = members(groups.stream()
+                .filter(group -> reported.contains(group.groupId()))
+                .toList());
         // After the committed offsets, so that none of them is beyond its end.
         Map<TopicPartition, Long> ends = ends(offsets);
         List<GroupLag> all = new ArrayList<>();
@@ -82,7 +110,42 @@ public final class LagReader {
                     group.topics().stream().map(topic -> lag(topic, ends)).toList();
             all.add(new GroupLag(group.groupId(), members.get(group.groupId()), topics));
         }
-        return all;
+        return new Lag(all, groups.size() - all.size());
+    }
+
+    /** Passes over a few groups that do not fit, so that a large one does not hide the rest. */
+    private List<OffsetFetchResponseGroup> offsetsThatFit(List<ListedGroup> groups, long maxBytes) {
+        List<OffsetFetchResponseGroup> kept = new ArrayList<>();
+        long freeBytes = maxBytes;
+        int tooLarge = 0;
+        for (int from = 0; from < groups.size() && tooLarge < AT_ONCE; from += AT_ONCE) {
+            for (OffsetFetchResponseGroup group :
+                    offsets(groups.subList(from, Math.min(groups.size(), from + AT_ONCE)))) {
+                long bytes = seriesBytes(group);
+                if (bytes > freeBytes) {
+                    tooLarge++;
+                } else {
+                    freeBytes -= bytes;
+                    kept.add(group);
+                }
+            }
+            if (System.nanoTime() - offsetsDeadlineNs > 0) {
+                break;
+            }
+        }
+        return kept;
+    }
+
+    /** A partition and a topic have two series each, and the group has one. */
+    private static long seriesBytes(OffsetFetchResponseGroup group) {
+        long seriesBytes = SERIES_BYTES + BYTES_PER_LETTER * Utils.utf8Length(group.groupId());
+        long bytes = seriesBytes;
+        for (OffsetFetchResponseTopics topic : group.topics()) {
+            bytes += 2
+                    * (topic.partitions().size() + 1L)
+                    * (seriesBytes + BYTES_PER_LETTER * topic.name().length());
+        }
+        return bytes;
     }
 
     private List<OffsetFetchResponseGroup> offsets(List<ListedGroup> groups) {

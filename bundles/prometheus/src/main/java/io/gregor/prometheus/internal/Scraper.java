@@ -6,7 +6,6 @@ import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +37,10 @@ public final class Scraper implements AutoCloseable {
      * @param names the wanted metrics; empty for all
      */
     public Page scrape(String accept, Set<String> names) throws IOException {
-        boolean wantsLag = names.isEmpty() || names.stream().anyMatch(name -> name.startsWith(LagMetrics.PREFIX));
-        List<GroupLag> groups = wantsLag ? sources.groups().get() : null;
+        boolean wantsLag = names.isEmpty()
+                || names.stream()
+                        .anyMatch(name -> name.startsWith(LagMetrics.PREFIX) || name.equals(LagMetrics.LEFT_OUT));
+        Lag groups = wantsLag ? sources.groups().get() : null;
         synchronized (this) {
             Catalog catalog = kept.get();
             if (catalog == null) {

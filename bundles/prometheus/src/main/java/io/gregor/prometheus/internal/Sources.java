@@ -17,4 +17,4 @@ public record Sources(
         Metrics kafka,
         MBeanServer beans,
         Supplier<List<Plugin>> plugins,
-        Supplier<List<GroupLag>> groups) {}
+        Supplier<Lag> groups) {}

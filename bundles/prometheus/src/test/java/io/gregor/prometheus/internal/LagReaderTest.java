@@ -84,7 +84,9 @@ class LagReaderTest {
                         "describeGroups", completedFuture(List.of(described)),
                         "consumerGroupDescribe", completedFuture(List.of()),
                         "streamsGroupDescribe", completedFuture(List.of())));
-        return new LagReader(coordinator, leaders, Map.of(partition(0), 13L)::get, LIMIT).read();
+        return new LagReader(coordinator, leaders, Map.of(partition(0), 13L)::get, LIMIT)
+                .read(Long.MAX_VALUE)
+                .groups();
     }
 
     private static TopicPartition partition(int index) {

@@ -22,7 +22,8 @@ final class Registries implements AutoCloseable {
     final Metrics kafka = new Metrics();
     final MBeanServer beans = MBeanServerFactory.newMBeanServer();
     final List<GroupLag> groups = new ArrayList<>();
-    final Scraper scraper = new Scraper(new Sources(yammer, kafka, beans, List::of, () -> groups));
+    int leftOut;
+    final Scraper scraper = new Scraper(new Sources(yammer, kafka, beans, List::of, () -> new Lag(groups, leftOut)));
 
     static MetricName named(String bean) {
         return new MetricName("group", "type", "name", null, bean);

@@ -2,6 +2,7 @@ package io.gregor.quotas.internal;
 
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.quota.QuotaView;
+import io.gregor.internal.room.HeapShares;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.network.Session;
 import org.apache.kafka.server.quota.ClientQuotaManager;
@@ -26,6 +28,7 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     private final QuotaManagers managers;
     private final Map<ClientQuotaType, ThrottledClients> throttled = new EnumMap<>(ClientQuotaType.class);
     private final CallbackFaults faults;
+    private final QuotaClientIds clientIds;
 
     /**
      * Takes ownership of the managers, which must be unused.
@@ -34,9 +37,10 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
      * @param threadPrefix the prefix of the reaper threads' names
      * @param time the clock for the remaining throttle times
      */
-    public ManagedQuotas(QuotaManagers managers, Metrics metrics, String threadPrefix, Time time) {
+    public ManagedQuotas(QuotaManagers managers, Metrics metrics, HeapShares shares, String threadPrefix, Time time) {
         this.managers = managers;
         this.faults = new CallbackFaults(time);
+        this.clientIds = new QuotaClientIds(metrics, shares, time);
         for (ClientQuotaType type : ClientQuotaType.values()) {
             throttled.put(type, ThrottledClients.of(manager(type), type, metrics, threadPrefix, time, faults));
         }
@@ -65,21 +69,22 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     public int record(ClientQuotaType type, RequestContext who, double value, long nowMs) {
         return limits(type)
                 ? faults.call(
-                        () -> manager(type).recordAndGetThrottleTimeMs(session(who), who.clientId(), value, nowMs), 0)
+                        () -> manager(type).recordAndGetThrottleTimeMs(session(who), clientId(type, who), value, nowMs),
+                        0)
                 : 0;
     }
 
     @Override
     public void recordNoThrottle(ClientQuotaType type, RequestContext who, double value) {
         if (limits(type)) {
-            faults.run(() -> manager(type).recordNoThrottle(session(who), who.clientId(), value));
+            faults.run(() -> manager(type).recordNoThrottle(session(who), clientId(type, who), value));
         }
     }
 
     @Override
     public void unrecord(ClientQuotaType type, RequestContext who, double value, long nowMs) {
         if (limits(type)) {
-            faults.run(() -> manager(type).unrecordQuotaSensor(session(who), who.clientId(), value, nowMs));
+            faults.run(() -> manager(type).unrecordQuotaSensor(session(who), clientId(type, who), value, nowMs));
         }
     }
 
@@ -93,7 +98,8 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     @Override
     public double maxValueInWindow(ClientQuotaType type, RequestContext who) {
         return limits(type)
-                ? faults.call(() -> manager(type).maxValueInQuotaWindow(session(who), who.clientId()), Double.MAX_VALUE)
+                ? faults.call(
+                        () -> manager(type).maxValueInQuotaWindow(session(who), clientId(type, who)), Double.MAX_VALUE)
                 : Double.MAX_VALUE;
     }
 
@@ -103,7 +109,7 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
             return ControllerMutationQuota.UNBOUNDED_CONTROLLER_MUTATION_QUOTA;
         }
         return faults.call(
-                () -> managers.controllerMutation().newQuotaFor(session(who), who.header, (short) strictSince),
+                () -> managers.controllerMutation().newQuotaFor(session(who), header(who), (short) strictSince),
                 ControllerMutationQuota.UNBOUNDED_CONTROLLER_MUTATION_QUOTA);
     }
 
@@ -111,7 +117,8 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     public void throttle(ClientQuotaType type, RequestContext who, int throttleTimeMs, ThrottleCallback callback) {
         ThrottledClients clients = throttled.get(type);
         if (throttleTimeMs > 0 && clients != null) {
-            clients.throttle(who.principal, session(who), who.clientId(), throttleTimeMs, callback);
+            String clientId = faults.call(() -> clientId(type, who), QuotaClientIds.OTHERS);
+            clients.throttle(who.principal, session(who), clientId, throttleTimeMs, callback);
         }
     }
 
@@ -134,6 +141,19 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     public void close() {
         throttled.values().forEach(ThrottledClients::close);
         managers.shutdown();
+    }
+
+    private String clientId(ClientQuotaType type, RequestContext who) {
+        return clientIds.of(who, manager(type), ThrottledClients.kafkaType(type));
+    }
+
+    private RequestHeader header(RequestContext who) {
+        RequestHeader own = who.header;
+        return new RequestHeader(
+                own.apiKey(),
+                own.apiVersion(),
+                clientId(ClientQuotaType.CONTROLLER_MUTATION, who),
+                own.correlationId());
     }
 
     private static Session session(RequestContext who) {

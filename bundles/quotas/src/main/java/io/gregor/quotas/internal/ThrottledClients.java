@@ -75,7 +75,7 @@ final class ThrottledClients implements AutoCloseable {
         return new ThrottledClients(manager, threadPrefix + "ThrottledChannelReaper-" + kafkaType, time, faults);
     }
 
-    private static QuotaType kafkaType(ClientQuotaType type) {
+    static QuotaType kafkaType(ClientQuotaType type) {
         return switch (type) {
             case PRODUCE -> QuotaType.PRODUCE;
             case FETCH -> QuotaType.FETCH;

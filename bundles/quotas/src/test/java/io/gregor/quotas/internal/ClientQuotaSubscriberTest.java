@@ -28,7 +28,8 @@ class ClientQuotaSubscriberTest {
     private final Metrics metrics = new Metrics();
     private final QuotaFactory.QuotaManagers managers =
             QuotaFactory.instantiate(FakeNodeConfig.of().values(), metrics, Time.SYSTEM, "test-", "broker");
-    private final ManagedQuotas quotas = new ManagedQuotas(managers, metrics, "test-", Time.SYSTEM);
+    private final ManagedQuotas quotas =
+            new ManagedQuotas(managers, metrics, share -> Long.MAX_VALUE, "test-", Time.SYSTEM);
     private final ClientQuotaSubscriber subscriber = new ClientQuotaSubscriber(quotas, managers, 1);
     private final RequestContext who = FakeRequest.context(ApiKeys.PRODUCE, 9, "PLAINTEXT");
     private MetadataImage image = MetadataImage.EMPTY;
@@ -116,6 +117,7 @@ class ClientQuotaSubscriberTest {
         try (ManagedQuotas next = new ManagedQuotas(
                 QuotaFactory.instantiate(FakeNodeConfig.of().values(), metrics, Time.SYSTEM, "test-", "broker"),
                 metrics,
+                share -> Long.MAX_VALUE,
                 "test-",
                 Time.SYSTEM)) {
             new ClientQuotaSubscriber(next, null, 1).takeOver(subscriber.limits());

@@ -37,7 +37,8 @@ class FaultyCallbackTest {
             "broker");
     private final Faulty callback =
             (Faulty) managers.clientQuotaCallbackPlugin().orElseThrow().get();
-    private final ManagedQuotas quotas = new ManagedQuotas(managers, metrics, "test-", Time.SYSTEM);
+    private final ManagedQuotas quotas =
+            new ManagedQuotas(managers, metrics, share -> Long.MAX_VALUE, "test-", Time.SYSTEM);
     private final RequestContext who = FakeRequest.context(ApiKeys.PRODUCE, 9, "PLAINTEXT");
     private final List<String> events = new ArrayList<>();
     private final ThrottleCallback connection = new ThrottleCallback() {

@@ -4,6 +4,7 @@ import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.replication.CoordinatorLogLoader;
 import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.room.CoordinatorLedger;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -31,7 +32,8 @@ import org.apache.kafka.timeline.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
 
 /** Builds Kafka's coordinator runtime for the transactions of this broker. Immutable. */
-public record CoordinatorRuntimeFactory(CoordinatorSettings settings, Metrics metrics, Timer timer, Replicas replicas) {
+public record CoordinatorRuntimeFactory(
+        CoordinatorSettings settings, Metrics metrics, Timer timer, Replicas replicas, CoordinatorLedger ledger) {
     private static final int MAX_THREADS = 4;
 
     /** Creates the loader for {@link #build}, and starts its thread. */
@@ -58,8 +60,8 @@ public record CoordinatorRuntimeFactory(CoordinatorSettings settings, Metrics me
                 .withLogContext(log)
                 .withEventProcessor(new MultiThreadedEventProcessor(
                         log, "transaction-log-manager-", threads(), Time.SYSTEM, measured))
-                .withPartitionWriter(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_ALL))
-                .withLoader(loader)
+                .withPartitionWriter(ledger.counting(new CoordinatorWriter(replicas, CoordinatorWriter.ACKS_ALL)))
+                .withLoader(ledger.counting(loader, new TransactionRecordSerde()))
                 .withCoordinatorShardBuilderSupplier(() -> new ShardBuilder(shards))
                 .withWriteTimeout(Duration.ofMillis(settings.requestTimeoutMs()))
                 .withCoordinatorRuntimeMetrics(measured)

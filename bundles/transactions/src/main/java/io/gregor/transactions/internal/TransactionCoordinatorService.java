@@ -2,6 +2,7 @@ package io.gregor.transactions.internal;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.gregor.internal.room.CoordinatorRoom;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.transactions.internal.TransactionListings.Filter;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.apache.kafka.coordinator.transaction.InitProducerIdResult;
 import org.apache.kafka.coordinator.transaction.TxnTransitMetadata;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.common.TransactionVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ public final class TransactionCoordinatorService implements TransactionCoordinat
     private final Supplier<TransactionVersion> serverVersion;
     private final BeginTxnRules beginRules;
     private final EndTxnRules endRules;
+    private final CoordinatorRoom room;
     private final Time time;
 
     /** @param newProducerIds allocates a producer id, or throws the error for the client */
@@ -43,6 +46,7 @@ public final class TransactionCoordinatorService implements TransactionCoordinat
             CoordinatorSettings settings,
             LongSupplier newProducerIds,
             Supplier<TransactionVersion> serverVersion,
+            CoordinatorRoom room,
             Time time) {
         this.stateManager = stateManager;
         this.settings = settings;
@@ -50,12 +54,18 @@ public final class TransactionCoordinatorService implements TransactionCoordinat
         this.serverVersion = serverVersion;
         this.beginRules = new BeginTxnRules(newProducerIds);
         this.endRules = new EndTxnRules(newProducerIds);
+        this.room = room;
         this.time = time;
     }
 
     @Override
     public int partitionFor(String transactionalId) {
         return stateManager.partitionFor(transactionalId);
+    }
+
+    @Override
+    public boolean admits(AuthorizableRequestContext client, String transactionalId) {
+        return room.admits(client, transactionalId);
     }
 
     @Override

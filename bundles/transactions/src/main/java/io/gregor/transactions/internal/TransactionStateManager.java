@@ -100,7 +100,8 @@ public final class TransactionStateManager implements CoordinatorSubscriber.Coor
         sender.forget(partition);
     }
 
-    int partitionFor(String transactionalId) {
+    /** The partition that has a transactional id. */
+    public int partitionFor(String transactionalId) {
         return TransactionPartition.of(transactionalId, partitions);
     }
 

@@ -1,0 +1,40 @@
+package io.gregor.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.room.HeapShare;
+import io.gregor.testing.FakeNodeConfig;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LiveHeapSharesTest {
+    @Test
+    void aCoordinatorsDefaultLeavesRoomForAllThatItFollows() {
+        var single = FakeNodeConfig.of(Map.of("offsets.topic.replication.factor", "1"));
+
+        assertThat(HeapShare.GROUPS.maxBytes(single.values(), 3000)).isEqualTo(1200);
+        assertThat(HeapShare.GROUPS.maxBytes(FakeNodeConfig.of().values(), 3000))
+                .isEqualTo(400);
+    }
+
+    @Test
+    void aChangeIsInEffectWithItsCommitAndCanBeDeleted() {
+        String key = HeapShare.GROUPS.key();
+        FakeNodeConfig start = FakeNodeConfig.of();
+        FakeNodeConfig changed = FakeNodeConfig.of(Map.of(key, "7"));
+        LiveHeapShares shares = new LiveHeapShares(start);
+        long derived = shares.maxBytes(HeapShare.GROUPS);
+
+        var prepared = shares.prepare(new ConfigChange(start, changed, Set.of(key), false));
+        assertThat(shares.maxBytes(HeapShare.GROUPS)).isEqualTo(derived).isGreaterThan(7);
+        prepared.commit().join();
+        assertThat(shares.maxBytes(HeapShare.GROUPS)).isEqualTo(7);
+        shares.prepare(new ConfigChange(changed, start, Set.of(key), false))
+                .commit()
+                .join();
+
+        assertThat(shares.maxBytes(HeapShare.GROUPS)).isEqualTo(derived);
+    }
+}
