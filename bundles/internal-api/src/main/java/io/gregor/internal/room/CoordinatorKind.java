@@ -67,7 +67,7 @@ public enum CoordinatorKind {
             HeapShare.TRANSACTIONAL_IDS,
             "transactional id",
             "let the application reuse its transactional.id; unused ones go after transactional.id.expiration.ms") {
-        private static final int ID_BYTES = 500;
+        private static final int ID_BYTES = 350;
         private static final int PARSED_PER_BYTE = 3;
 
         @Override
