@@ -1,6 +1,7 @@
 package io.gregor.internal.node;
 
 import io.gregor.internal.http.HttpAddresses;
+import io.gregor.internal.room.HeapShare;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,7 +76,7 @@ public final class GregorConfigs {
 
     private static final int SHORTEST_SECRET = 16;
 
-    private static final ConfigDef DEFINITION = new ConfigDef()
+    private static final ConfigDef DEFINITION = HeapShare.addTo(new ConfigDef())
             .define(
                     HTTP_LISTENERS_CONFIG,
                     ConfigDef.Type.LIST,
