@@ -7,11 +7,16 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.SendBuilder;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +40,7 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     }
 
     private final Connection connection;
-    private final ByteBuffer frame;
+    private @Nullable ByteBuffer frame;
     private volatile @Nullable Runnable onRelease;
     private volatile @Nullable Runnable onForceComplete;
     private volatile @Nullable DispatchedRequest embedded;
@@ -70,8 +75,13 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
         return connection;
     }
 
+    /** The bytes after the length prefix, until they are released. */
     public ByteBuffer frame() {
-        return frame;
+        ByteBuffer bytes = frame;
+        if (onRelease == null || bytes == null) {
+            throw new IllegalStateException("the receive buffer was released: " + request);
+        }
+        return bytes;
     }
 
     @Override
@@ -99,16 +109,37 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
 
     @Override
     public ByteBuffer bodyBytes() {
-        if (onRelease == null) {
-            throw new IllegalStateException("the receive buffer was released: " + request);
-        }
-        return frame.duplicate().position(bodyStart).slice().asReadOnlyBuffer();
+        return frame().duplicate().position(bodyStart).slice().asReadOnlyBuffer();
     }
 
+    /** No limit counts the bytes from now on, so a request that still waits must not keep them on the heap. */
     @Override
     public void releaseBody() {
+        if (request != null && request.parsedBody() instanceof ProduceRequest produce) {
+            dropRecords(produce);
+        }
+        releaseFrame();
+    }
+
+    /** Kafka's {@code clearPartitionRecords} would build a map, and take the topics away from filters and handlers. */
+    private static void dropRecords(ProduceRequest produce) {
+        ProduceRequestData data;
+        try {
+            data = produce.data();
+        } catch (IllegalStateException clearedByItsHandler) {
+            return;
+        }
+        for (TopicProduceData topic : data.topicData()) {
+            for (PartitionProduceData partition : topic.partitionData()) {
+                partition.setRecords(MemoryRecords.EMPTY);
+            }
+        }
+    }
+
+    private void releaseFrame() {
         Runnable release = onRelease == null ? null : ON_RELEASE.getAndSet(this, null);
         if (release != null) {
+            frame = null;
             release.run();
         }
     }
@@ -252,7 +283,7 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
         if (meter().isOn()) {
             meter().recordNetwork(request.subject(), request.times().responseSendNs());
         }
-        releaseBody();
+        releaseFrame();
         request.dispatcher().completed(request);
     }
 

@@ -225,6 +225,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
     @Override
     public void releaseBody() {
         isReleased = true;
+        replacedBytes = null;
         source.releaseBody();
     }
 
