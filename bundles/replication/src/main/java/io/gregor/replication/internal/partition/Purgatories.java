@@ -15,6 +15,7 @@ import org.apache.kafka.server.purgatory.DelayedOperation;
 import org.apache.kafka.server.purgatory.DelayedOperationPurgatory;
 import org.apache.kafka.server.purgatory.DelayedProduce;
 import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
+import org.apache.kafka.server.util.timer.TimerTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ public final class Purgatories implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Purgatories.class);
 
     private final List<TicklessTimer> timers = new ArrayList<>();
+    private final TicklessTimer produceTimer;
     private final DelayedOperationPurgatory<DelayedProduce> produces;
     private final DelayedOperationPurgatory<DelayedOperation> fetches;
     private final DelayedOperationPurgatory<DelayedDeleteRecords> deletions;
@@ -41,13 +43,14 @@ public final class Purgatories implements AutoCloseable {
         int deletePurgeInterval =
                 config.getInt(ReplicationConfigs.DELETE_RECORDS_PURGATORY_PURGE_INTERVAL_REQUESTS_CONFIG);
         produces = purgatory("Produce", brokerId, producePurgeInterval);
+        produceTimer = timers.get(0);
         fetches = purgatory("Fetch", brokerId, fetchPurgeInterval);
         deletions = purgatory("DeleteRecords", brokerId, deletePurgeInterval);
     }
 
     private <T extends DelayedOperation> DelayedOperationPurgatory<T> purgatory(
             String name, int brokerId, int purgeInterval) {
-        TicklessTimer timer = new TicklessTimer(name);
+        TicklessTimer timer = TicklessTimer.ofPurgatory(name, purgeInterval);
         timers.add(timer);
         return new DelayedOperationPurgatory<>(name, timer, brokerId, purgeInterval, true, true);
     }
@@ -70,6 +73,16 @@ public final class Purgatories implements AutoCloseable {
 
     public DelayedOperationPurgatory<DelayedProduce> produces() {
         return produces;
+    }
+
+    /** Responds to a Produce request that waits for nothing but the time, on the thread that expires the others. */
+    public void delayProduce(long delayMs, Runnable respond) {
+        produceTimer.add(new TimerTask(delayMs) {
+            @Override
+            public void run() {
+                respond.run();
+            }
+        });
     }
 
     public DelayedOperationPurgatory<DelayedOperation> fetches() {

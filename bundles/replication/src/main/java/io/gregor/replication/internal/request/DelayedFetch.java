@@ -23,8 +23,11 @@ final class DelayedFetch extends DelayedOperation {
 
     private final FetchReader reader;
     private final FetchParams params;
-    private final Supplier<List<Position>> positions;
-    private final Consumer<DelayedFetch> completion;
+
+    /** Guarded by the operation's lock, like {@link #completion}. */
+    private Supplier<List<Position>> positions;
+
+    private Consumer<DelayedFetch> completion;
 
     /** A partition of the fetch, and the log position of its first read. */
     record Position(PartitionFetch fetch, LogOffsetMetadata start) {}
@@ -98,9 +101,12 @@ final class DelayedFetch extends DelayedOperation {
         reader.markExpired(params);
     }
 
+    /** The watch lists of idle partitions keep this object until the next purge, but not its request and response. */
     @Override
     public void onComplete() {
         Purgatories.respond(completion, this);
+        positions = List::of;
+        completion = completed -> {};
     }
 
     @Override
