@@ -14,6 +14,8 @@ import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.quota.ClientQuotas;
+import io.gregor.internal.replication.ProducerLimit;
+import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.request.AsyncResponses;
@@ -42,6 +44,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.RecordValidationStats;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -64,7 +67,6 @@ public final class ProduceHandler implements InlineHandler {
     /** The first version that identifies topics by id. */
     private static final short TOPIC_IDS = 13;
 
-    private static final short ALL_IN_SYNC = -1;
     private static final String ADMIN_CLIENT_ID = "__admin_client";
 
     /** Null while no quota service is registered. */
@@ -72,6 +74,7 @@ public final class ProduceHandler implements InlineHandler {
     volatile @Nullable ClientQuotas quotas;
 
     private final Replicas replicas;
+    private final ProducerLimit producerLimit;
     private final TransactionVerification verification;
     private final ServedMetadata metadata;
     private final Authorization authorization;
@@ -79,10 +82,12 @@ public final class ProduceHandler implements InlineHandler {
     @Activate
     public ProduceHandler(
             @Reference(target = "(role=broker)") Replicas replicas,
+            @Reference(target = "(role=broker)") ProducerLimit producerLimit,
             @Reference(target = "(role=broker)") TransactionVerification verification,
             @Reference(target = "(role=broker)") ServedMetadata metadata,
             @Reference(target = "(role=broker)") Authorization authorization) {
         this.replicas = replicas;
+        this.producerLimit = producerLimit;
         this.verification = verification;
         this.metadata = metadata;
         this.authorization = authorization;
@@ -111,8 +116,15 @@ public final class ProduceHandler implements InlineHandler {
         private final List<TopicPartition> partitions = new ArrayList<>();
         private boolean mayTransact;
         private Map<TopicPartition, Errors> unverified = Map.of();
+
+        /** Stays in force for the append, because the batch was not verified. */
+        private @Nullable ReachedException refusal;
+
         private long temporaryMemoryBytes;
         private long conversionNs;
+
+        /** Another thread may set it unseen. The body is then released a moment before the response would do it. */
+        private boolean isAcknowledged;
 
         Call(Request request) {
             this.request = request;
@@ -139,13 +151,31 @@ public final class ProduceHandler implements InlineHandler {
             }
         }
 
+        /** Verification can add a partition to the transaction, whose marker would then add the refused entry. */
         private void verify() {
-            CompletableFuture<Verified> verified = new TransactionalBatches(accepted)
+            List<PartitionRecords> admitted = new ArrayList<>(accepted);
+            admitted.removeIf(this::isBeyondLimit);
+            CompletableFuture<Verified> verified = new TransactionalBatches(admitted)
                     .verify(verification, produce.transactionalId(), request.apiVersion());
             if (verified.isDone()) {
                 appendVerified(verified.join());
             } else {
                 var unused = verified.thenAccept(found -> request.later(() -> appendVerified(found)));
+            }
+        }
+
+        private boolean isBeyondLimit(PartitionRecords one) {
+            UnifiedLog log = replicas.log(one.partition().topicPartition()).orElse(null);
+            if (log == null
+                    || ProducerLimit.isKnown(log, one.records().firstBatch().producerId())) {
+                return false;
+            }
+            try {
+                beforeNewProducer();
+                return false;
+            } catch (ReachedException reached) {
+                refusal = reached;
+                return true;
             }
         }
 
@@ -175,7 +205,8 @@ public final class ProduceHandler implements InlineHandler {
                     records,
                     request.local(),
                     this);
-            if (produce.acks() == ALL_IN_SYNC) {
+            if (!isAcknowledged) {
+                accepted.clear();
                 request.releaseBody();
             }
         }
@@ -249,7 +280,21 @@ public final class ProduceHandler implements InlineHandler {
         }
 
         @Override
+        public void beforeNewProducer() {
+            if (refusal != null) {
+                throw refusal;
+            }
+            producerLimit.admit(context);
+        }
+
+        @Override
+        public void afterNewProducer(TopicPartition partition, long producerId) {
+            producerLimit.added(context, partition, producerId);
+        }
+
+        @Override
         public void acknowledged(List<PartitionResponse> results) {
+            isAcknowledged = true;
             try {
                 if (temporaryMemoryBytes > 0 || conversionNs > 0) {
                     request.recordsConverted(temporaryMemoryBytes, conversionNs);

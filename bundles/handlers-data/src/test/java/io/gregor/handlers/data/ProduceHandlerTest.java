@@ -5,7 +5,9 @@ import static io.gregor.handlers.data.DataFixture.records;
 import static io.gregor.handlers.data.DataFixture.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
+import io.gregor.internal.replication.ProducerLimit;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.KnownLeader;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
@@ -13,9 +15,12 @@ import io.gregor.internal.transactions.TransactionVerification;
 import io.gregor.internal.transactions.TransactionVerification.Verified;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeRequest;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
@@ -39,6 +44,8 @@ import org.apache.kafka.storage.internals.log.RecordValidationStats;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProduceHandlerTest {
     private static final Uuid OTHER_ID = Uuid.randomUuid();
@@ -54,6 +61,7 @@ class ProduceHandlerTest {
 
     private final Replicas replicas = Fake.of(Replicas.class, (proxy, method, arguments) -> switch (method.getName()) {
         case "append" -> append(arguments[4], arguments[6]);
+        case "log" -> Optional.empty();
         case "leader" -> new KnownLeader(7, 3);
         default -> throw Fake.unexpected(method.getName());
     });
@@ -85,7 +93,12 @@ class ProduceHandlerTest {
             operations.add(operation);
             return verification.get();
         };
-        new ProduceHandler(replicas, verifying, fixture.metadata(), fixture.authorization())
+        new ProduceHandler(
+                        replicas,
+                        Fake.of(ProducerLimit.class, (proxy, method, arguments) -> null),
+                        verifying,
+                        fixture.metadata(),
+                        fixture.authorization())
                 .handle(fixture.request(request));
     }
 
@@ -166,6 +179,25 @@ class ProduceHandlerTest {
         assertThat(fixture.lastRequest().answers()).isEmpty();
         waiting.get(0).acknowledged(results(1));
 
+        assertThat(partitionResponses().get(0).errorCode()).isEqualTo(Errors.NONE.code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWaitingRequestHoldsItsRecordsOnlyInItsBody(boolean isTransactional) {
+        isSlow = true;
+        PartitionProduceData sent = partition(0, isTransactional ? DataFixture.transactional("a") : records("a"));
+        WeakReference<Object> records = new WeakReference<>(sent.records());
+        handle(request(9, -1, sent));
+
+        appended.clear();
+        sent.setRecords(MemoryRecords.EMPTY);
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            System.gc();
+            return records.refersTo(null);
+        });
+        waiting.get(0).acknowledged(results(1));
         assertThat(partitionResponses().get(0).errorCode()).isEqualTo(Errors.NONE.code());
     }
 

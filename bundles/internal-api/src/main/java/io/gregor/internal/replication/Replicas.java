@@ -83,6 +83,16 @@ public interface Replicas {
          */
         default void checked(RecordValidationStats stats) {}
 
+        /**
+         * Called on the appending thread before a client's batch gives its producer a new entry in a partition.
+         *
+         * @throws ProducerLimit.ReachedException to refuse the batch
+         */
+        default void beforeNewProducer() {}
+
+        /** Called on the appending thread when that batch is appended. */
+        default void afterNewProducer(TopicPartition partition, long producerId) {}
+
         /** Called once, on any thread, with one response for each {@link PartitionRecords}, in the same order. */
         void acknowledged(List<PartitionResponse> responses);
     }
@@ -105,7 +115,8 @@ public interface Replicas {
      * Appends to local leaders and calls {@code done} when the records are acknowledged. That happens immediately,
      * unless {@code requiredAcks} is -1 and followers must replicate them first. Then completes the delayed fetches
      * that wait for the records, and returns. An invalid record or unavailable partition causes an error in its
-     * response, not an exception.
+     * response, not an exception. If nothing was appended and {@code done} has refused a new producer, the responses are
+     * delayed by half a second. Nothing refers to the records after the call.
      *
      * @param requiredAcks -1, 0 or 1; any other value results in INVALID_REQUIRED_ACKS
      * @param timeoutMs how long to wait for followers

@@ -1,5 +1,7 @@
 package io.gregor.replication.internal.partition;
 
+import io.gregor.internal.replication.Replicas.AppendListener;
+import io.gregor.internal.replication.Replicas.PartitionRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -21,7 +23,6 @@ import org.apache.kafka.storage.internals.log.LogAppendInfo;
 import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
-import org.apache.kafka.storage.internals.log.VerificationGuard;
 
 /**
  * The leader's writes to one partition's log: append, advance the high watermark, delete records. Takes the partition's
@@ -38,12 +39,12 @@ public final class PartitionAppends {
      */
     public static LogAppendSummary append(
             Partition partition,
-            MemoryRecords records,
+            PartitionRecords one,
             AppendOrigin origin,
             int requiredAcks,
             RequestLocal local,
-            VerificationGuard guard,
-            short transactionVersion) {
+            AppendListener client) {
+        MemoryRecords records = one.records();
         partition.readLock().lock();
         try {
             Leadership leadership = partition.leadership();
@@ -53,15 +54,16 @@ public final class PartitionAppends {
             }
             RecordBatch first = origin == AppendOrigin.CLIENT ? records.firstBatch() : null;
             boolean isNewProducer =
-                    first != null && partition.unknownProducers().check(log, first, leadership.leaderEpoch());
+                    first != null && partition.unknownProducers().check(log, first, leadership.leaderEpoch(), client);
             if (requiredAcks == ACKS_ALL) {
                 requireEnoughInSync(partition, log);
             }
             partition.beforeAppend(log);
-            LogAppendInfo appended =
-                    log.appendAsLeader(records, leadership.leaderEpoch(), origin, local, guard, transactionVersion);
+            LogAppendInfo appended = log.appendAsLeader(
+                    records, leadership.leaderEpoch(), origin, local, one.guard(), one.transactionVersion());
             if (first != null && isNewProducer) {
                 partition.unknownProducers().forget(first.producerId());
+                client.afterNewProducer(partition.topicPartition(), first.producerId());
             }
             boolean advanced = advanceHighWatermark(partition, log);
             return new LogAppendSummary(

@@ -1,6 +1,9 @@
 package io.gregor.replication.internal.partition;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.replication.ProducerLimit;
+import io.gregor.internal.replication.ProducerLimit.ReachedException;
+import io.gregor.internal.replication.Replicas.AppendListener;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,31 +40,31 @@ final class UnknownProducers {
     }
 
     /**
-     * Throws if an earlier batch of the producer may still come.
+     * Throws if an earlier batch of the producer may still come, or if the client may not add a producer.
      *
-     * @return whether the producer may be new; the caller must then {@link #forget} it after the append
+     * @return whether the producer is new; the caller must then {@link #forget} it after the append
      */
-    boolean check(UnifiedLog log, RecordBatch batch, int leaderEpoch) {
+    boolean check(UnifiedLog log, RecordBatch batch, int leaderEpoch, AppendListener client) {
         int sequence = batch.baseSequence();
-        if (!batch.hasProducerId() || sequence < 0 || (sequence > 0 && isKnown(log, batch.producerId()))) {
+        if (!batch.hasProducerId() || ProducerLimit.isKnown(log, batch.producerId())) {
             return false;
         }
-        if (!admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
+        try {
+            client.beforeNewProducer();
+        } catch (ReachedException reached) {
+            forget(batch.producerId()); // this may be the earlier batch that a later one waits for
+            throw reached;
+        }
+        if (sequence >= 0 && !admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
             throw new NotEnoughReplicasException("producerId=" + batch.producerId() + " is new to partition="
                     + log.topicPartition() + " but begins at sequence=" + sequence + "; retry in order");
         }
         return true;
     }
 
-    /** The log knows the producer now. */
+    /** Forgets which batches of the producer have come. */
     synchronized void forget(long producerId) {
         refused.keySet().removeIf(producer -> producer.id() == producerId);
-    }
-
-    /** The first look-up is without the log's lock, and can miss an entry while another producer is added. */
-    private static boolean isKnown(UnifiedLog log, long producerId) {
-        return log.producerStateManager().lastEntry(producerId).isPresent()
-                || log.activeProducersWithLastSequence().containsKey(producerId);
     }
 
     private synchronized boolean admits(Producer producer, int sequence) {

@@ -1,6 +1,5 @@
 package io.gregor.replication.internal.request;
 
-import io.gregor.internal.replication.Replicas.PartitionRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +45,12 @@ final class ProduceResponses {
      * appends to the same partition.
      */
     static void copyErrorsToRepeated(
-            List<PartitionRecords> records,
+            List<TopicIdPartition> targets,
             List<PartitionResponse> responses,
             Map<TopicIdPartition, PartitionResponse> settled) {
-        for (int i = 0; i < records.size(); i++) {
+        for (int i = 0; i < targets.size(); i++) {
             PartitionResponse response = responses.get(i);
-            PartitionResponse last = settled.get(records.get(i).partition());
+            PartitionResponse last = settled.get(targets.get(i));
             if (last != null && response.error == Errors.NONE) {
                 response.error = last.error;
             }

@@ -1,5 +1,6 @@
 package io.gregor.replication.internal.request;
 
+import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.replication.internal.partition.BrokerContext;
@@ -57,6 +58,11 @@ public final class RecordAppender {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.Appends");
     private static final short ACKS_ALL = -1;
 
+    /** Not a throttle time, which does not slow down an application that opens a connection for each producer. */
+    private static final long REFUSAL_DELAY_MS = 500;
+
+    private static final AppendListener NO_CLIENT = responses -> {};
+
     private final Purgatories purgatories;
     private final Partitions partitions;
     private final BrokerTopicStats topicStats;
@@ -88,16 +94,26 @@ public final class RecordAppender {
         List<PartitionResponse> responses = new ArrayList<>(records.size());
         Acknowledgements acks = new Acknowledgements(partitions);
         boolean isAcknowledged = true;
+        boolean isAppended = false;
         for (PartitionRecords one : records) {
             LogAppendResult result = appendOne(
-                    one, requiredAcks, internalTopicsAllowed, origin, local, requiredAcks == ACKS_ALL ? acks : null);
+                    one,
+                    requiredAcks,
+                    internalTopicsAllowed,
+                    origin,
+                    local,
+                    done,
+                    requiredAcks == ACKS_ALL ? acks : null);
+            isAppended |= result.exception().isEmpty();
             done.checked(result.logAppendSummary().recordValidationStats());
             results.add(result);
             responses.add(ProduceResponses.of(result));
             isAcknowledged &= requiredAcks != ACKS_ALL || isAcknowledged(acks, one.partition(), result);
         }
         try {
-            if (isAcknowledged) {
+            if (!isAppended && results.stream().anyMatch(RecordAppender::isBeyondLimit)) {
+                purgatories.delayProduce(REFUSAL_DELAY_MS, () -> Purgatories.respond(done::acknowledged, responses));
+            } else if (isAcknowledged) {
                 done.acknowledged(responses);
             } else {
                 await(acks, timeoutMs, records, results, responses, done);
@@ -131,6 +147,7 @@ public final class RecordAppender {
                         internalTopicsAllowed,
                         origin,
                         local,
+                        NO_CLIENT,
                         null)));
         results.forEach(this::wakeUp);
         return results;
@@ -142,6 +159,7 @@ public final class RecordAppender {
             boolean internalTopicsAllowed,
             AppendOrigin origin,
             RequestLocal local,
+            AppendListener client,
             @Nullable Acknowledgements acks) {
         TopicIdPartition target = one.partition();
         MemoryRecords records = one.records();
@@ -157,8 +175,7 @@ public final class RecordAppender {
             if (acks != null) {
                 acks.beforeAppend(partition);
             }
-            LogAppendSummary appended = PartitionAppends.append(
-                    partition, records, origin, requiredAcks, local, one.guard(), one.transactionVersion());
+            LogAppendSummary appended = PartitionAppends.append(partition, one, origin, requiredAcks, local, client);
             markAppended(topic, records, appended);
             markAppended(all, records, appended);
             return new LogAppendResult(appended, Optional.empty(), false);
@@ -192,7 +209,12 @@ public final class RecordAppender {
         }
         long start = countFailure(target, records, fault);
         LogAppendInfo info = LogAppendInfo.unknownLogAppendInfoWithLogStartOffset(start);
-        return new LogAppendResult(LogAppendSummary.fromAppendInfo(info), Optional.of(fault), false);
+        return new LogAppendResult(
+                LogAppendSummary.fromAppendInfo(info), Optional.of(fault), fault instanceof ReachedException);
+    }
+
+    private static boolean isBeyondLimit(LogAppendResult result) {
+        return result.exception().orElse(null) instanceof ReachedException;
     }
 
     /** Errors that occur in normal operation are not counted as failed requests. */
@@ -233,6 +255,7 @@ public final class RecordAppender {
         return result.logAppendSummary().lastOffset() + 1;
     }
 
+    /** The records are in the log, and the delayed operation must not keep them on the heap. */
     private void await(
             Acknowledgements acks,
             long timeoutMs,
@@ -241,17 +264,19 @@ public final class RecordAppender {
             List<PartitionResponse> responses,
             AppendListener done) {
         Map<TopicIdPartition, ProducePartitionStatus> states = new LinkedHashMap<>();
+        List<TopicIdPartition> targets = new ArrayList<>(records.size());
         List<TopicPartitionOperationKey> keys = new ArrayList<>(records.size());
         for (int i = 0; i < records.size(); i++) {
             TopicIdPartition target = records.get(i).partition();
             states.put(target, new ProducePartitionStatus(requiredOffset(results.get(i)), responses.get(i)));
+            targets.add(target);
             keys.add(new TopicPartitionOperationKey(target));
         }
         purgatories
                 .produces()
                 .tryCompleteElseWatch(
                         new DelayedProduce(timeoutMs, states, acks, settled -> {
-                            ProduceResponses.copyErrorsToRepeated(records, responses, settled);
+                            ProduceResponses.copyErrorsToRepeated(targets, responses, settled);
                             Purgatories.respond(done::acknowledged, responses);
                         }),
                         keys);

@@ -1,6 +1,7 @@
 package io.gregor.replication.internal.request;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.kafka.common.KafkaException;
@@ -37,6 +38,9 @@ final class RefusedBatches {
         RecordBatch batch = isGap || fault instanceof RetriableException ? firstBatch(records) : null;
         if (batch == null || !batch.hasProducerId()) {
             return fault;
+        }
+        if (fault instanceof ReachedException && batch.baseSequence() == 0) {
+            return fault; // such batches are many, and UnknownProducers holds back what follows them
         }
         Producer producer = new Producer(partition, batch.producerId(), batch.producerEpoch());
         synchronized (this) {
