@@ -14,6 +14,7 @@ import io.gregor.itest.replication.ReassignmentCases;
 import io.gregor.itest.replication.ReplicaBeanCases;
 import io.gregor.itest.replication.ReplicaShellCases;
 import io.gregor.itest.replication.TieredReplicaCases;
+import io.gregor.itest.replication.WaitingProduceCases;
 import io.gregor.itest.transactions.TransactionFailoverCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
@@ -55,6 +56,9 @@ class ClusterIT {
 
     @Nested
     class ReplicaShell extends ReplicaShellCases {}
+
+    @Nested
+    class WaitingProduce extends WaitingProduceCases {}
 
     @Nested
     class GroupFailover extends GroupFailoverCases {}

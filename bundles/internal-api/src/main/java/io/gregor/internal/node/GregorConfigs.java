@@ -26,6 +26,9 @@ public final class GregorConfigs {
     /** Default of {@link #INLINE_REQUEST_MAX_US_CONFIG}. */
     public static final int INLINE_REQUEST_MAX_US_DEFAULT = 500;
 
+    /** How many entries for a producer and a partition a broker keeps before it refuses new producers. */
+    public static final String PRODUCER_ENTRIES_MAX_CONFIG = "gregor.producer.entries.max";
+
     /** How long a removed listener may take to finish its requests, before its remaining connections are closed. */
     public static final String LISTENER_DRAIN_TIMEOUT_MS_CONFIG = "gregor.listener.drain.timeout.ms";
 
@@ -142,6 +145,14 @@ public final class GregorConfigs {
                     ConfigDef.Importance.LOW,
                     "The average handler time of a connection's requests, in microseconds, below which its network"
                             + " thread serves them itself. With 0, handler threads serve all requests.")
+            .define(
+                    PRODUCER_ENTRIES_MAX_CONFIG,
+                    ConfigDef.Type.INT,
+                    0,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "How many entries for a producer and a partition a broker keeps before it refuses the new producers"
+                            + " of the client that has most. With 0, one for each 2 KiB of the heap.")
             .define(
                     PLUGIN_TRUSTSTORE_LOCATION_CONFIG,
                     ConfigDef.Type.STRING,

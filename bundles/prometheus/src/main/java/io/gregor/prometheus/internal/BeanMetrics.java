@@ -61,6 +61,7 @@ final class BeanMetrics {
             "FilterCalls",
             "FilterFaults",
             "FilterNs",
+            "Refusals",
             "Requests");
 
     private final MBeanServer server;

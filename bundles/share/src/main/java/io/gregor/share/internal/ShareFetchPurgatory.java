@@ -32,7 +32,7 @@ final class ShareFetchPurgatory implements AutoCloseable {
 
     private final KafkaMetricsGroup metricsGroup = new KafkaMetricsGroup("kafka.server", "DelayedShareFetchMetrics");
     private final Meter expires = metricsGroup.newMeter(EXPIRES, "requests", TimeUnit.SECONDS);
-    private final TicklessTimer deadlines = new TicklessTimer("ShareFetch");
+    private final TicklessTimer deadlines;
     private final DelayedOperationPurgatory<DelayedShareFetch> purgatory;
     private final WakeupQueue wakeups;
     private final Predicate<ShareSessionKey> hasSession;
@@ -42,6 +42,7 @@ final class ShareFetchPurgatory implements AutoCloseable {
      * @param hasSession whether a member's session is open
      */
     ShareFetchPurgatory(int brokerId, int purgeInterval, Predicate<ShareSessionKey> hasSession) {
+        this.deadlines = TicklessTimer.ofPurgatory("ShareFetch", purgeInterval);
         this.purgatory = new DelayedOperationPurgatory<>("ShareFetch", deadlines, brokerId, purgeInterval, true, true);
         this.wakeups = new WakeupQueue(purgatory::checkAndComplete, this::runInBackground);
         this.hasSession = hasSession;
