@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.shell.internal.Arguments;
@@ -8,6 +9,8 @@ import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.PartitionText;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.Descriptor;
@@ -22,18 +25,25 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = ReplicaCommands.class, immediate = true)
 @ShellScope(
         scope = "replica",
-        function = {"list", "show"},
-        example = {"replica:list --problems", "replica:show orders-0"})
+        function = {"list", "show", "verify"},
+        example = {"replica:list --problems", "replica:show orders-0", "replica:verify orders-0"})
 public final class ReplicaCommands {
     private static final Syntax LIST = Syntax.of(ReplicaCommands.class, "replica", "list");
     private static final Syntax SHOW = Syntax.of(ReplicaCommands.class, "replica", "show");
+    private static final Syntax VERIFY = Syntax.of(ReplicaCommands.class, "replica", "verify");
     private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ReplicationView view;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LogVerifier verifier;
+
     @Descriptor("partitions of the cluster: leader, ISR, and which replica is out of sync, since when and why")
-    @Arguments({Table.FILTERS, "[--problems]: only partitions that are offline, under-min-isr or under-replicated"})
+    @Arguments({
+        Table.FILTERS,
+        "[--problems]: only what is offline, under-min-isr, under-replicated, damaged or uncleanable"
+    })
     public Table list(String... typed) {
         ParsedArguments words = LIST.read(typed);
         return PartitionText.list(require(view).partitions(), words.from(0), words.has("--problems"));
@@ -43,23 +53,49 @@ public final class ReplicaCommands {
     @Arguments("PARTITION: the topic, a hyphen and the number of the partition")
     public Details show(String... typed) {
         String name = SHOW.read(typed).word(0);
-        Matcher parts = PARTITION.matcher(name);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException("partition=" + name + " must be TOPIC-NUMBER, such as orders-0");
-        }
-        ReplicationView.Report<PartitionStatus> report =
-                require(view).partition(new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2))));
+        TopicPartition partition = parse(name);
+        ReplicationView.Report<PartitionStatus> report = require(view).partition(partition);
         if (report.rows().isEmpty()) {
             throw new IllegalArgumentException("unknown partition=" + name + ", replica:list shows all");
         }
         return PartitionText.show(report.rows().get(0), report.unanswered());
     }
 
-    static ReplicationView require(@Nullable ReplicationView view) {
-        if (view == null) {
+    @Descriptor("reads this broker's logs and checks every batch; damage is healed from another replica")
+    @Arguments("[PARTITION]: the topic, a hyphen and the number of the partition; without it, all on this broker")
+    public Table verify(String... typed) {
+        Optional<TopicPartition> only = VERIFY.read(typed).find(0).map(ReplicaCommands::parse);
+        List<LogVerifier.Verified> logs;
+        try {
+            logs = require(verifier)
+                    .verify(partition -> only.map(partition::equals).orElse(true));
+        } catch (InterruptedException late) {
+            Thread.currentThread().interrupt();
+            throw new IllegalArgumentException(
+                    "the broker continues to read; logs/server.log has a line for each verified log,"
+                            + " and replica:list --problems shows damage",
+                    late);
+        }
+        if (logs.isEmpty() && only.isPresent()) {
+            throw new IllegalArgumentException("partition=" + only.get()
+                    + " has no online replica on this broker, replica:list shows its brokers");
+        }
+        return PartitionText.verified(logs);
+    }
+
+    private static TopicPartition parse(String name) {
+        Matcher parts = PARTITION.matcher(name);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("partition=" + name + " must be TOPIC-NUMBER, such as orders-0");
+        }
+        return new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2)));
+    }
+
+    static <T> T require(@Nullable T service) {
+        if (service == null) {
             throw new IllegalArgumentException(
                     "no replicas: this node has no broker that is ready, run the command on a broker");
         }
-        return view;
+        return service;
     }
 }

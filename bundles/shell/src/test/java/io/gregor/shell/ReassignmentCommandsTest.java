@@ -65,7 +65,7 @@ class ReassignmentCommandsTest {
     private void add(int id, ReplicaStatus.OutOfSync out, Progress progress) {
         OptionalLong unknown = OptionalLong.empty();
         ReplicaStatus replica = new ReplicaStatus(
-                id, Optional.empty(), Optional.empty(), unknown, unknown, unknown, Optional.ofNullable(out));
+                id, Optional.empty(), Optional.empty(), unknown, unknown, unknown, Optional.ofNullable(out), List.of());
         moving.add(new Reassignment(
                 new TopicPartition("orders", moving.size()),
                 List.of(1),

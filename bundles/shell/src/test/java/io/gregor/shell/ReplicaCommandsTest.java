@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.replication.LagCause;
 import io.gregor.internal.replication.LagCause.Kind;
+import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.PartitionStatus;
+import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.replication.ReplicationView.Report;
@@ -83,6 +85,51 @@ class ReplicaCommandsTest {
     }
 
     @Test
+    void listsTheProblemsOfReplicasThatAreInSync() {
+        var damaged = new ReplicaProblem(ReplicaProblem.Kind.DAMAGED, OptionalLong.of(7), "at offset 7", "wait");
+        var uncleanable = new ReplicaProblem(ReplicaProblem.Kind.UNCLEANABLE, OptionalLong.empty(), "it grows", "look");
+        PartitionStatus troubled = partition(1, Map.of(), Map.of(2, List.of(damaged, uncleanable)));
+        commands.view = Fake.of(
+                ReplicationView.class,
+                Map.of(
+                        "partitions", new Report<>(List.of(partition(0, Map.of()), troubled), Map.of()),
+                        "partition", new Report<>(List.of(troubled), Map.of())));
+
+        assertThat(lines(commands.list("--problems").text()))
+                .containsSubsequence(
+                        "orders 1 ok 1 1,2,3 1,2,3 2 - - - damaged on 2",
+                        "orders 1 ok 1 1,2,3 1,2,3 2 - - - uncleanable on 2",
+                        "2 partitions in the cluster: 2 ok; 1 replica with a problem",
+                        "broker 2, 1 replica: damaged",
+                        "why at offset 7",
+                        "broker 2, 1 replica: uncleanable")
+                .noneMatch(line -> line.startsWith("orders 0"));
+        assertThat(commands.list("cause~damaged").data().toString()).contains("cause=damaged,", "broker=2", "out=null");
+        assertThat(lines(commands.show("orders-1").text()))
+                .contains("2 - in-sync 70 ? 1.0 MB - damaged /data", "why it grows");
+    }
+
+    @Test
+    void verifiesOneLogOrAll() {
+        List<LogVerifier.Verified> logs = List.of(
+                new LogVerifier.Verified(new TopicPartition("orders", 0), 2_000, List.of(), ""),
+                new LogVerifier.Verified(new TopicPartition("orders", 1), 3_000, List.of(7L, 90L), ""),
+                new LogVerifier.Verified(new TopicPartition("orders", 2), 0, List.of(), "I/O error"));
+        commands.verifier = wanted ->
+                logs.stream().filter(log -> wanted.test(log.partition())).toList();
+
+        assertThat(lines(commands.verify().text()))
+                .contains(
+                        "orders 0 2.0 kB whole -",
+                        "orders 1 3.0 kB damaged 7,90",
+                        "orders 2 0 B incomplete -",
+                        "orders-2 was not read to its end: I/O error");
+        assertThat(commands.verify("orders-0").text()).contains("whole").doesNotContain("damage");
+        assertThatThrownBy(() -> commands.verify("orders-9")).hasMessageContaining("no online replica on this broker");
+        assertThatThrownBy(() -> commands.verify("orders")).hasMessageContaining("must be TOPIC-NUMBER");
+    }
+
+    @Test
     void refusesBadInputWithAWayOut() {
         assertThatThrownBy(() -> commands.list("colour=red")).hasMessageContaining("there are topic, part, state");
         assertThatThrownBy(() -> commands.show("orders")).hasMessageContaining("must be TOPIC-NUMBER");
@@ -98,6 +145,11 @@ class ReplicaCommandsTest {
     }
 
     private static PartitionStatus partition(int number, Map<Integer, LagCause> causes) {
+        return partition(number, causes, Map.of());
+    }
+
+    private static PartitionStatus partition(
+            int number, Map<Integer, LagCause> causes, Map<Integer, List<ReplicaProblem>> problems) {
         List<Integer> ids = List.of(1, 2, 3);
         PartitionRecord record = new PartitionRecord()
                 .setReplicas(ids)
@@ -113,7 +165,8 @@ class ReplicaCommandsTest {
                         OptionalLong.of(70),
                         OptionalLong.empty(),
                         Optional.ofNullable(causes.get(id))
-                                .map(cause -> new ReplicaStatus.OutOfSync(65_000, id == 3, cause))))
+                                .map(cause -> new ReplicaStatus.OutOfSync(65_000, id == 3, cause)),
+                        problems.getOrDefault(id, List.of())))
                 .toList();
         return new PartitionStatus(
                 new TopicPartition("orders", number), new PartitionRegistration(record), 2, replicas);

@@ -25,6 +25,8 @@ public record LagCause(Kind kind, boolean isObserved, String evidence, String re
         NO_LEADER,
         /** The follower cannot reach the leader. */
         NETWORK,
+        /** The leader's log is damaged where the follower's ends. */
+        LEADER_DAMAGED,
         /** The follower's fetches or appends fail. */
         ERROR,
         /** The leader receives no valid fetch from the follower. */

@@ -1,5 +1,6 @@
 package io.gregor.internal.replication;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -10,6 +11,7 @@ import java.util.OptionalLong;
  * @param bytes the size of its local segments
  * @param lag the leader's log end offset minus its own
  * @param outOfSync empty for a member of the ISR, unless the partition has no leader
+ * @param problems what its broker reports about it
  */
 public record ReplicaStatus(
         int brokerId,
@@ -18,7 +20,8 @@ public record ReplicaStatus(
         OptionalLong bytes,
         OptionalLong endOffset,
         OptionalLong lag,
-        Optional<OutOfSync> outOfSync) {
+        Optional<OutOfSync> outOfSync,
+        List<ReplicaProblem> problems) {
     /**
      * For how long a replica has been out of sync, and why.
      *

@@ -17,7 +17,7 @@ public interface ReplicationView {
      */
     record Report<T>(List<T> rows, Map<Integer, String> unanswered) {}
 
-    /** All partitions. Brokers are asked only about partitions that have a replica outside the ISR. */
+    /** All partitions. Sizes and offsets are asked for only where a replica is outside the ISR. */
     Report<PartitionStatus> partitions();
 
     /** One partition, with what each of its brokers reports. Has no row if the partition does not exist. */

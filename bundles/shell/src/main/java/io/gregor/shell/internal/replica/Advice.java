@@ -1,7 +1,5 @@
 package io.gregor.shell.internal.replica;
 
-import io.gregor.internal.replication.LagCause;
-import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.shell.internal.output.Cell;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,15 +15,11 @@ final class Advice {
     private Advice() {}
 
     /** Begins with an empty line, unless there is nothing to say. */
-    static String text(List<ReplicaStatus> replicas, Map<Integer, String> unanswered) {
-        Map<Problem, List<LagCause>> problems = new LinkedHashMap<>();
-        replicas.stream()
-                .sorted(Comparator.comparingInt(ReplicaStatus::brokerId))
-                .forEach(replica -> replica.outOfSync()
-                        .map(ReplicaStatus.OutOfSync::cause)
-                        .ifPresent(cause -> problems.computeIfAbsent(
-                                        new Problem(replica.brokerId(), cause.evidence()), first -> new ArrayList<>())
-                                .add(cause)));
+    static String text(List<Cause> shown, Map<Integer, String> unanswered) {
+        Map<Problem, List<Cause>> problems = new LinkedHashMap<>();
+        shown.stream().sorted(Comparator.comparingInt(Cause::brokerId)).forEach(cause -> problems.computeIfAbsent(
+                        new Problem(cause.brokerId(), cause.evidence()), first -> new ArrayList<>())
+                .add(cause));
         StringBuilder out = new StringBuilder();
         problems.forEach((problem, causes) -> paragraph(out, problem.brokerId(), causes));
         if (!unanswered.isEmpty()) {
@@ -43,9 +37,9 @@ final class Advice {
                         .toList();
     }
 
-    private static void paragraph(StringBuilder out, int brokerId, List<LagCause> causes) {
-        LagCause cause = causes.get(0);
-        out.append("\n\nbroker " + brokerId + ", " + Cells.count(causes.size(), "replica") + ": " + Cells.cause(cause));
+    private static void paragraph(StringBuilder out, int brokerId, List<Cause> causes) {
+        Cause cause = causes.get(0);
+        out.append("\n\nbroker " + brokerId + ", " + Cells.count(causes.size(), "replica") + ": " + cause.text());
         line(out, "  why   ", cause.evidence());
         line(out, "  do    ", cause.remedy());
         List<Integer> others = causes.stream()

@@ -1,14 +1,13 @@
 package io.gregor.shell.internal.replica;
 
-import io.gregor.internal.replication.LagCause;
 import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.DurationText;
 import io.gregor.shell.internal.output.Row;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the values in the tables of this package. Immutable. */
 final class Cells {
@@ -50,21 +49,14 @@ final class Cells {
                 .orElse(Cell.NONE);
     }
 
-    static Cell cause(ReplicaStatus replica) {
-        return replica.outOfSync()
-                .map(out -> new Cell(cause(out.cause()), name(out.cause().kind())))
-                .orElse(Cell.NONE);
+    static Cell cause(@Nullable Cause cause) {
+        return cause == null ? Cell.NONE : new Cell(cause.text(), cause.name());
     }
 
     /** Adds to a row what the text has in its {@link Advice}. */
-    static Row explained(Row row, ReplicaStatus replica) {
-        Optional<LagCause> cause = replica.outOfSync().map(ReplicaStatus.OutOfSync::cause);
-        return row.with("causeObserved", cause.map(LagCause::isObserved).orElse(null))
-                .with("why", cause.map(LagCause::evidence).orElse(null))
-                .with("remedy", cause.map(LagCause::remedy).orElse(null));
-    }
-
-    static String cause(LagCause cause) {
-        return name(cause.kind()) + (cause.isObserved() ? "" : Cell.UNKNOWN.text());
+    static Row explained(Row row, @Nullable Cause cause) {
+        return row.with("causeObserved", cause == null ? null : cause.isObserved())
+                .with("why", cause == null ? null : cause.evidence())
+                .with("remedy", cause == null ? null : cause.remedy());
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.replica;
 
+import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.PartitionStatus.State;
 import io.gregor.internal.replication.ReplicaStatus;
@@ -17,12 +18,13 @@ import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
+import org.jspecify.annotations.Nullable;
 
-/** The output of {@code replica:list} and {@code replica:show}. Immutable. */
+/** The output of the {@code replica} commands. Immutable. */
 public final class PartitionText {
     private PartitionText() {}
 
-    /** One row for each replica that is out of sync, or one for the partition if there is none. */
+    /** One row for each replica that is out of sync and for each problem, or one for the partition if there is none. */
     public static Table list(
             ReplicationView.Report<PartitionStatus> report, List<String> filters, boolean onlyProblems) {
         Table table = new Table(
@@ -39,18 +41,25 @@ public final class PartitionText {
                         "CAUSE")
                 .alignRight("LEADER", "OUT", "LAG", "SINCE");
         Predicate<Row> filter = table.filter(filters);
-        List<ReplicaStatus> shown = new ArrayList<>();
+        List<Cause> shown = new ArrayList<>();
         for (PartitionStatus partition : report.rows()) {
-            if (onlyProblems && (partition.state() == State.OK || partition.state() == State.REASSIGNING)) {
-                continue;
-            }
-            List<ReplicaStatus> out = partition.replicas().stream()
-                    .filter(one -> one.outOfSync().isPresent())
-                    .toList();
-            for (ReplicaStatus replica : out.isEmpty() ? partition.replicas().subList(0, 1) : out) {
-                if (filter.test(Cells.explained(table.add(row(partition, replica)), replica))) {
-                    shown.add(replica);
+            boolean isSound = partition.state() == State.OK || partition.state() == State.REASSIGNING;
+            boolean hasRow = false;
+            for (ReplicaStatus replica : partition.replicas()) {
+                Cause lag = onlyProblems && isSound ? null : Cause.ofLag(replica);
+                if (lag != null && filter.test(add(table, partition, replica, lag, Cells.cause(lag)))) {
+                    shown.add(lag);
                 }
+                for (Cause problem : Cause.ofProblems(replica)) {
+                    Cell cell = new Cell(problem.name() + " on " + problem.brokerId(), problem.name());
+                    if (filter.test(add(table, partition, null, problem, cell))) {
+                        shown.add(problem);
+                    }
+                }
+                hasRow |= lag != null || !replica.problems().isEmpty();
+            }
+            if (!hasRow && !(onlyProblems && isSound)) {
+                add(table, partition, null, null, Cell.NONE);
             }
         }
         return table.matching(filters)
@@ -58,22 +67,26 @@ public final class PartitionText {
                 .withNotes(Advice.missing(report.unanswered()));
     }
 
-    private static Object[] row(PartitionStatus partition, ReplicaStatus replica) {
+    private static Row add(
+            Table table,
+            PartitionStatus partition,
+            @Nullable ReplicaStatus out,
+            @Nullable Cause cause,
+            Cell causeCell) {
         PartitionRegistration registration = partition.registration();
-        boolean isOut = replica.outOfSync().isPresent();
-        return new Object[] {
-            partition.partition().topic(),
-            partition.partition().partition(),
-            Cells.name(partition.state()),
-            registration.hasLeader() ? registration.leader : Cell.NONE,
-            Cell.list(Replicas.toList(registration.replicas)),
-            Cell.list(Arrays.stream(registration.isr).sorted().boxed().toList()),
-            partition.minIsr(),
-            isOut ? replica.brokerId() : Cell.NONE,
-            isOut ? Cells.number(replica.lag()) : Cell.NONE,
-            Cells.since(replica),
-            Cells.cause(replica)
-        };
+        Row row = table.add(
+                partition.partition().topic(),
+                partition.partition().partition(),
+                Cells.name(partition.state()),
+                registration.hasLeader() ? registration.leader : Cell.NONE,
+                Cell.list(Replicas.toList(registration.replicas)),
+                Cell.list(Arrays.stream(registration.isr).sorted().boxed().toList()),
+                partition.minIsr(),
+                out == null ? Cell.NONE : out.brokerId(),
+                out == null ? Cell.NONE : Cells.number(out.lag()),
+                out == null ? Cell.NONE : Cells.since(out),
+                causeCell);
+        return Cells.explained(row, cause).with("broker", cause == null ? null : cause.brokerId());
     }
 
     private static String summary(List<PartitionStatus> partitions) {
@@ -82,6 +95,13 @@ public final class PartitionText {
         StringJoiner states = new StringJoiner(", ", ": ", "").setEmptyValue("");
         counts.forEach((state, count) -> states.add(count + " " + Cells.name(state)));
         StringBuilder out = new StringBuilder(Cells.count(partitions.size(), "partition") + " in the cluster" + states);
+        long troubled = partitions.stream()
+                .flatMap(one -> one.replicas().stream())
+                .filter(replica -> !replica.problems().isEmpty())
+                .count();
+        if (troubled > 0) {
+            out.append("; " + Cells.count((int) troubled, "replica") + " with a problem");
+        }
         counts.keySet().forEach(state -> out.append(consequence(state)));
         return out.toString();
     }
@@ -109,6 +129,7 @@ public final class PartitionText {
                         "DIRECTORY")
                 .alignRight("END-OFFSET", "LAG", "SIZE", "SINCE");
         for (ReplicaStatus replica : partition.replicas()) {
+            Cause cause = Cause.all(replica).stream().findFirst().orElse(null);
             Row row = table.add(
                     replica.brokerId(),
                     replica.rack().orElse(null),
@@ -117,14 +138,18 @@ public final class PartitionText {
                     Cells.number(replica.lag()),
                     replica.bytes().isPresent() ? Cells.size(replica.bytes().getAsLong()) : Cell.UNKNOWN,
                     Cells.since(replica),
-                    Cells.cause(replica),
+                    Cells.cause(cause),
                     replica.directory().map(Cell::of).orElse(Cell.UNKNOWN));
-            Cells.explained(row, replica);
+            Cells.explained(row, cause);
         }
         String text = partition.partition() + ": " + Cells.name(partition.state()) + ", min ISR " + partition.minIsr()
                 + ", preferred leader " + registration.preferredReplica() + ", leader epoch " + registration.leaderEpoch
                 + consequence(partition.state()) + "\n\n" + table.text()
-                + Advice.text(partition.replicas(), unanswered);
+                + Advice.text(
+                        partition.replicas().stream()
+                                .flatMap(one -> Cause.all(one).stream())
+                                .toList(),
+                        unanswered);
         return new Details()
                 .print(text)
                 .with("topic", partition.partition().topic())
@@ -135,6 +160,29 @@ public final class PartitionText {
                 .with("leaderEpoch", registration.leaderEpoch)
                 .with("replicas", table)
                 .withNotes(Advice.missing(unanswered));
+    }
+
+    /** One row for each log that was read. */
+    public static Table verified(List<LogVerifier.Verified> logs) {
+        Table table = new Table("TOPIC", "PART=partition", "SIZE=sizeBytes", "RESULT", "OFFSETS").alignRight("SIZE");
+        List<String> notes = new ArrayList<>();
+        for (LogVerifier.Verified log : logs) {
+            boolean isDamaged = !log.damagedOffsets().isEmpty();
+            String otherwise = log.failure().isEmpty() ? "whole" : "incomplete";
+            table.add(
+                    log.partition().topic(),
+                    log.partition().partition(),
+                    Cells.size(log.bytes()),
+                    isDamaged ? "damaged" : otherwise,
+                    Cell.list(log.damagedOffsets()));
+            if (!log.failure().isEmpty()) {
+                notes.add(log.partition() + " was not read to its end: " + log.failure());
+            }
+        }
+        if (logs.stream().anyMatch(log -> !log.damagedOffsets().isEmpty())) {
+            notes.add("damage is healed from another replica; replica:list --problems shows what is left");
+        }
+        return table.withNotesBelow(notes);
     }
 
     private static String role(PartitionRegistration registration, int id) {

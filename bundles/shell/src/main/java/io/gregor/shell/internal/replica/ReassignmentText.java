@@ -43,14 +43,18 @@ public final class ReassignmentText {
         List<Copy> shown = new ArrayList<>();
         for (Reassignment reassignment : report.rows()) {
             for (Copy copy : reassignment.copies()) {
-                if (filter.test(Cells.explained(table.add(row(reassignment, copy)), copy.replica()))) {
+                if (filter.test(Cells.explained(table.add(row(reassignment, copy)), Cause.ofLag(copy.replica())))) {
                     shown.add(copy);
                 }
             }
         }
         return table.matching(filters)
                 .withFooter(total(shown)
-                        + Advice.text(shown.stream().map(Copy::replica).toList(), report.unanswered()))
+                        + Advice.text(
+                                shown.stream()
+                                        .flatMap(copy -> Cause.all(copy.replica()).stream())
+                                        .toList(),
+                                report.unanswered()))
                 .withNotes(Advice.missing(report.unanswered()));
     }
 
@@ -69,7 +73,7 @@ public final class ReassignmentText {
             isDone
                     ? new Cell("done", 0)
                     : progress.map(known -> time(known.leftMs())).orElse(Cell.UNKNOWN),
-            Cells.cause(copy.replica())
+            Cells.cause(Cause.ofLag(copy.replica()))
         };
     }
 
