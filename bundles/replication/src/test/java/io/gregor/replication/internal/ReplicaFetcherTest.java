@@ -126,6 +126,36 @@ class ReplicaFetcherTest extends FetcherFixture {
     }
 
     @Test
+    void standsAtTheDamagedBatchAndNotBeforeIt() {
+        PartitionFetchState state = follow(A);
+        produce(A, "abc");
+        wire.whileInFlight(response -> {
+            ByteBuffer bytes = ((MemoryRecords) first(response).records()).buffer();
+            bytes.put(bytes.limit() - 2, (byte) 'x');
+        });
+
+        fetch(1);
+
+        assertThat(content(follower, A)).isEqualTo("5a 5b");
+        assertThat(state.status().condition()).isEqualTo(Condition.CORRUPT);
+    }
+
+    @Test
+    void fetchesAgainAfterABatchWithADamagedBaseOffset() {
+        follow(A);
+        produce(A, "abc");
+        wire.whileInFlight(
+                response -> ((MemoryRecords) first(response).records()).buffer().putLong(0, 64));
+
+        fetch(1);
+        assertThat(content(follower, A)).isEmpty();
+        clock.advanceMs(20);
+        fetch(1);
+
+        assertThat(content(follower, A)).isEqualTo("5a 5b 5c");
+    }
+
+    @Test
     void takesAResponseThatIsLargerThanItsSegments() {
         produce(A, "abc");
         follower.configure(A, Map.of("internal.segment.bytes", "100"));

@@ -17,6 +17,8 @@ public record FetchStatus(int leaderId, Condition condition, long sinceMs, long 
         UNREACHABLE,
         /** The leader responds with an error for this partition. */
         RETRYING,
+        /** The leader sends a damaged batch, or cannot read one. */
+        CORRUPT,
         /** It does not fetch until the next leader epoch. */
         FAILED
     }

@@ -22,6 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.storage.internals.log.OffsetsOutOfOrderException;
 import org.slf4j.Logger;
 
 /**
@@ -206,6 +207,10 @@ public final class ReplicaFetcher implements AutoCloseable {
         } catch (CorruptRecordException | InvalidRecordException e) {
             session.restart();
             retry(state, e);
+        } catch (OffsetsOutOfOrderException e) {
+            // The CRC does not cover a batch's base offset.
+            session.restart();
+            retry(state, new CorruptRecordException("the offsets of the batches are out of order"));
         } catch (RuntimeException e) {
             fail(state, e);
         }
@@ -215,7 +220,7 @@ public final class ReplicaFetcher implements AutoCloseable {
         MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(data);
         try {
             state.log().append(state.position().endOffset(), records, data.highWatermark(), data.logStartOffset());
-        } catch (CorruptRecordException | InvalidRecordException afterIntactBatches) {
+        } catch (CorruptRecordException | InvalidRecordException | OffsetsOutOfOrderException afterIntactBatches) {
             state.refresh();
             throw afterIntactBatches;
         }
@@ -264,7 +269,7 @@ public final class ReplicaFetcher implements AutoCloseable {
 
     private void retry(PartitionFetchState state, ApiException cause) {
         String reason = Errors.forException(cause) + ": " + cause.getMessage();
-        state.enter(Condition.RETRYING, reason);
+        state.enter(cause instanceof CorruptRecordException ? Condition.CORRUPT : Condition.RETRYING, reason);
         if (state.backoff().failed(context.nowMs())) {
             logger.warn("fetch keeps failing and is retried: {} reason={}", state, reason);
         }

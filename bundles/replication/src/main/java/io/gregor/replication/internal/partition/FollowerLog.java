@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.function.ToLongFunction;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -159,7 +160,7 @@ public final class FollowerLog {
             if (records.sizeInBytes() > log.config().segmentSize()) {
                 appendBatchByBatch(log, records);
             } else if (records.sizeInBytes() > 0) {
-                log.appendAsFollower(records, leaderEpoch);
+                appendUpToDamage(log, records);
             }
             boolean advanced = highWatermark != log.highWatermark()
                     && log.maybeUpdateHighWatermark(highWatermark).isPresent();
@@ -170,6 +171,15 @@ public final class FollowerLog {
             }
             return advanced;
         });
+    }
+
+    /** The log refuses all batches if one is damaged. Taking those before it makes the next fetch name its offset. */
+    private void appendUpToDamage(UnifiedLog log, MemoryRecords records) {
+        try {
+            log.appendAsFollower(records, leaderEpoch);
+        } catch (CorruptRecordException beforeAnyWrite) {
+            appendBatchByBatch(log, records);
+        }
     }
 
     /** The log refuses more than {@code segment.bytes} at once, and the leader's segments may be larger. */

@@ -2,6 +2,8 @@ package io.gregor.replication.internal.request;
 
 import com.yammer.metrics.core.Meter;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.replication.internal.damage.SkippedBatches;
+import io.gregor.replication.internal.damage.SuspectReads;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.IsrUpdater;
 import io.gregor.replication.internal.partition.Partition;
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.FencedLeaderEpochException;
 import org.apache.kafka.common.errors.InconsistentTopicIdException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -57,6 +60,7 @@ public final class FetchReader {
     private final BrokerTopicStats topicStats;
     private final Meter expiredConsumers;
     private final Meter expiredFollowers;
+    private final SuspectReads suspects = new SuspectReads();
 
     public FetchReader(
             BrokerContext broker,
@@ -113,6 +117,11 @@ public final class FetchReader {
     void markRequests(String topic, long count) {
         topicStats.topicStats(topic).totalFetchRequestRate().mark(count);
         topicStats.allTopicsStats().totalFetchRequestRate().mark(count);
+    }
+
+    /** The reads that may have met damage. */
+    public SuspectReads suspects() {
+        return suspects;
     }
 
     /** Whether a plugin chooses the replicas that consumers read from. */
@@ -251,14 +260,22 @@ public final class FetchReader {
             LogReadInfo read = updatesFollowerState
                     ? readAndUpdateFollower(partition, params, request, maxBytes, minOneMessage)
                     : PartitionReads.read(partition, params, request, maxBytes, minOneMessage);
+            if (!updatesFollowerState) {
+                SkippedBatches.refuse(partition, request.fetchOffset, read.fetchedData());
+            }
+            FetchDataInfo data = sendable(partition, params, read.fetchedData());
+            long nowMs = broker.time().milliseconds();
+            if (data.records.sizeInBytes() > 0) {
+                suspects.served(partition.topicPartition(), request.fetchOffset, nowMs);
+            }
             return new LogReadResult(
-                    sendable(partition, params, read.fetchedData()),
+                    data,
                     read.divergingEpoch(),
                     read.highWatermark(),
                     read.logStartOffset(),
                     read.logEndOffset(),
                     request.logStartOffset,
-                    broker.time().milliseconds(),
+                    nowMs,
                     OptionalLong.of(read.lastStableOffset()),
                     Errors.NONE);
         } catch (UnknownTopicOrPartitionException
@@ -276,7 +293,12 @@ public final class FetchReader {
             BrokerTopicMetrics topic = topicStats.topicStats(fetch.partition().topic());
             topic.failedFetchRequestRate().mark();
             topicStats.allTopicsStats().failedFetchRequestRate().mark();
-            LOGGER.error("read failed: partition={} request={}", fetch.partition(), request, e);
+            if (e instanceof CorruptRecordException) {
+                // The reader comes again and again. The healer names the damage once.
+                suspects.failed(fetch.partition().topicPartition(), request.fetchOffset);
+            } else {
+                LOGGER.error("read failed: partition={} request={}", fetch.partition(), request, e);
+            }
             return new LogReadResult(Errors.forException(e));
         }
     }
@@ -288,6 +310,8 @@ public final class FetchReader {
             int maxBytes,
             boolean minOneMessage) {
         FollowerRead fetch = PartitionReads.readForFollower(partition, params, request, maxBytes, minOneMessage);
+        // Before the update, which would count the skipped records as replicated.
+        SkippedBatches.refuse(partition, request.fetchOffset, fetch.read().fetchedData());
         if (fetch.read().divergingEpoch().isEmpty()) {
             isrUpdater.fetched(partition, fetch, request.logStartOffset, params.replicaEpoch);
         }

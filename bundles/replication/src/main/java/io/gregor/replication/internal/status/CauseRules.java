@@ -2,10 +2,13 @@ package io.gregor.replication.internal.status;
 
 import io.gregor.internal.replication.LagCause;
 import io.gregor.internal.replication.LagCause.Kind;
+import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.replication.internal.fetcher.FetchStatus;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.metadata.BrokerRegistration;
@@ -31,12 +34,19 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, in
     private static final String CHECK_LOAD =
             "wait; if the lag does not fall, check the load of its disks and network, and num.replica.fetchers";
 
-    /** Returns the cause for a replica that has been out of sync for {@code outMs}. */
-    LagCause find(LocalReplicas local, long nowMs, long outMs) {
+    /**
+     * Returns the cause for a replica that has been out of sync for {@code outMs}.
+     *
+     * @param endOffset where its log ends, if that is known
+     * @param ofLeader the problems that the leader reports about its own replica
+     */
+    LagCause find(
+            LocalReplicas local, long nowMs, long outMs, Optional<Long> endOffset, List<ReplicaProblem> ofLeader) {
         Optional<FetchStatus> fetcher = brokerId == localId ? local.fetcher(partition.name()) : Optional.empty();
         Optional<LocalReplicas.Follower> follower = local.follower(partition.name(), brokerId);
         return fromMetadata()
-                .or(() -> fetcher.map(this::fromFetcher))
+                .or(() -> endOffset.filter(end -> isDamagedAt(ofLeader, end)).map(this::leaderDamaged))
+                .or(() -> fetcher.map(status -> fromFetcher(status, endOffset)))
                 .or(() -> follower.flatMap(known -> fromLeader(known, nowMs, outMs)))
                 .orElseGet(this::infer);
     }
@@ -101,7 +111,21 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, in
                 "bring that broker back; or accept the loss: kafka-leader-election.sh --election-type UNCLEAN");
     }
 
-    private LagCause fromFetcher(FetchStatus status) {
+    private static boolean isDamagedAt(List<ReplicaProblem> problems, long offset) {
+        return problems.stream()
+                .anyMatch(problem -> problem.kind() == ReplicaProblem.Kind.DAMAGED
+                        && problem.offset().equals(OptionalLong.of(offset)));
+    }
+
+    private LagCause leaderDamaged(long offset) {
+        return observed(
+                Kind.LEADER_DAMAGED,
+                "the log of leader " + partition.leader() + " is damaged at offset " + offset
+                        + ", so it cannot copy further",
+                "replica:show " + partition.name() + " says why the leader has not healed its log");
+    }
+
+    private LagCause fromFetcher(FetchStatus status, Optional<Long> endOffset) {
         String leader = "leader " + partition.leader();
         return switch (status.condition()) {
             case UNREACHABLE ->
@@ -111,6 +135,14 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, in
                         Kind.ERROR,
                         "it retries a failed fetch from " + leader + ": " + status.reason(),
                         "if this lasts, read logs/server.log of both brokers");
+            case CORRUPT ->
+                new LagCause(
+                        Kind.LEADER_DAMAGED,
+                        false,
+                        "it gets a damaged batch from " + leader
+                                + endOffset.map(end -> " at offset " + end).orElse("") + ": " + status.reason(),
+                        "if this lasts, the leader's log is damaged; if the leader is Kafka's, elect another one",
+                        OptionalInt.empty());
             case FAILED ->
                 observed(
                         Kind.ERROR,

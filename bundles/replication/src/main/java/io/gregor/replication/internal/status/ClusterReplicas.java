@@ -11,12 +11,16 @@ import io.gregor.internal.replication.ReplicationView.Report;
 import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
 import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.status.OutOfSyncTimes.Since;
+import io.gregor.replication.internal.status.ReplicaProblems.Found;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataDelta;
@@ -33,6 +37,7 @@ public final class ClusterReplicas implements ReplicationView {
     private final int staticMinIsr;
     private final LocalReplicas local;
     private final LogSurvey survey;
+    private final ReplicaProblems problems;
     private final Time time;
     private final OutOfSyncTimes outOfSync = new OutOfSyncTimes();
     private final SizeHistory history = new SizeHistory();
@@ -41,7 +46,11 @@ public final class ClusterReplicas implements ReplicationView {
 
     /** Has no partitions until {@link #apply}. */
     public ClusterReplicas(
-            NodeConfig node, BrokerClients clients, Partitions partitions, ReplicaFetcherManager fetchers) {
+            NodeConfig node,
+            BrokerClients clients,
+            Partitions partitions,
+            ReplicaFetcherManager fetchers,
+            ReplicaProblems problems) {
         this(
                 node.nodeId(),
                 node.values().getInt(ServerLogConfigs.MIN_IN_SYNC_REPLICAS_CONFIG),
@@ -49,14 +58,16 @@ public final class ClusterReplicas implements ReplicationView {
                 new LogSurvey(
                         () -> clients.openQuiet("replica-status"),
                         () -> clients.listener().value(),
-                        Time.SYSTEM));
+                        Time.SYSTEM),
+                problems);
     }
 
-    ClusterReplicas(int localId, int staticMinIsr, LocalReplicas local, LogSurvey survey) {
+    ClusterReplicas(int localId, int staticMinIsr, LocalReplicas local, LogSurvey survey, ReplicaProblems problems) {
         this.localId = localId;
         this.staticMinIsr = staticMinIsr;
         this.local = local;
         this.survey = survey;
+        this.problems = problems;
         this.time = survey.time();
     }
 
@@ -71,7 +82,7 @@ public final class ClusterReplicas implements ReplicationView {
     @Override
     public Report<PartitionStatus> partitions() {
         List<PartitionMetadata> all = PartitionMetadata.all(image).toList();
-        return report(all, ask(all.stream().filter(one -> !one.isFullyInSync()).toList()));
+        return report(all, all.stream().filter(one -> !one.isFullyInSync()).toList());
     }
 
     @Override
@@ -79,7 +90,7 @@ public final class ClusterReplicas implements ReplicationView {
         List<PartitionMetadata> found = PartitionMetadata.all(image)
                 .filter(one -> one.name().equals(partition))
                 .toList();
-        return report(found, ask(found));
+        return report(found, found);
     }
 
     @Override
@@ -88,20 +99,22 @@ public final class ClusterReplicas implements ReplicationView {
         if (moving.isEmpty()) {
             return new Report<>(List.of(), Map.of());
         }
+        Supplier<Found> asked = askProblems(moving);
         long askedMs = time.milliseconds();
         Map<Integer, BrokerLogs> reports = ask(moving);
+        Found found = asked.get();
         LogSizes sizes = LogSizes.of(askedMs, moving, reports);
         return history.add(sizes, latestStartMs(moving))
-                .map(earlier -> progress(moving, reports, new ProgressEstimate(earlier, sizes)))
-                .orElseGet(() -> measureAgain(sizes));
+                .map(earlier -> progress(moving, reports, found, new ProgressEstimate(earlier, sizes)))
+                .orElseGet(() -> measureAgain(sizes, found));
     }
 
-    private Report<Reassignment> measureAgain(LogSizes earlier) {
+    private Report<Reassignment> measureAgain(LogSizes earlier, Found found) {
         time.sleep(SizeHistory.MIN_INTERVAL_MS);
         List<PartitionMetadata> moving = moving();
         long askedMs = time.milliseconds();
         Map<Integer, BrokerLogs> reports = ask(moving);
-        return progress(moving, reports, new ProgressEstimate(earlier, LogSizes.of(askedMs, moving, reports)));
+        return progress(moving, reports, found, new ProgressEstimate(earlier, LogSizes.of(askedMs, moving, reports)));
     }
 
     private List<PartitionMetadata> moving() {
@@ -124,32 +137,46 @@ public final class ClusterReplicas implements ReplicationView {
         return EngineThread.call(() -> survey.ask(partitions));
     }
 
+    private Supplier<Found> askProblems(List<PartitionMetadata> partitions) {
+        Set<Integer> running = new HashSet<>();
+        for (PartitionMetadata partition : partitions) {
+            for (int id : partition.registration().replicas) {
+                partition.broker(id).filter(broker -> !broker.fenced()).ifPresent(broker -> running.add(id));
+            }
+        }
+        return problems.ask(running);
+    }
+
     private Report<Reassignment> progress(
-            List<PartitionMetadata> moving, Map<Integer, BrokerLogs> reports, ProgressEstimate estimate) {
+            List<PartitionMetadata> moving, Map<Integer, BrokerLogs> reports, Found found, ProgressEstimate estimate) {
         return new Report<>(
                 moving.stream()
-                        .map(one -> estimate.of(one, replicas(one, reports)))
+                        .map(one -> estimate.of(one, replicas(one, reports, found)))
                         .toList(),
-                unanswered(reports));
+                unanswered(reports, found));
     }
 
-    private Report<PartitionStatus> report(List<PartitionMetadata> partitions, Map<Integer, BrokerLogs> reports) {
+    private Report<PartitionStatus> report(List<PartitionMetadata> partitions, List<PartitionMetadata> measured) {
+        Supplier<Found> asked = askProblems(partitions);
+        Map<Integer, BrokerLogs> reports = ask(measured);
+        Found found = asked.get();
         List<PartitionStatus> rows = partitions.stream()
                 .map(one -> new PartitionStatus(
-                        one.name(), one.registration(), one.minIsr(staticMinIsr), replicas(one, reports)))
+                        one.name(), one.registration(), one.minIsr(staticMinIsr), replicas(one, reports, found)))
                 .toList();
-        return new Report<>(rows, unanswered(reports));
+        return new Report<>(rows, unanswered(reports, found));
     }
 
-    private List<ReplicaStatus> replicas(PartitionMetadata partition, Map<Integer, BrokerLogs> reports) {
+    private List<ReplicaStatus> replicas(PartitionMetadata partition, Map<Integer, BrokerLogs> reports, Found found) {
         BrokerLogs notAsked = new BrokerLogs();
         BrokerLogs leader = reports.getOrDefault(partition.leader(), notAsked);
         return Arrays.stream(partition.registration().replicas)
-                .mapToObj(id -> replica(partition, id, reports.getOrDefault(id, notAsked), leader))
+                .mapToObj(id -> replica(partition, id, reports.getOrDefault(id, notAsked), leader, found))
                 .toList();
     }
 
-    private ReplicaStatus replica(PartitionMetadata partition, int id, BrokerLogs logs, BrokerLogs leader) {
+    private ReplicaStatus replica(
+            PartitionMetadata partition, int id, BrokerLogs logs, BrokerLogs leader, Found found) {
         TopicPartition name = partition.name();
         Optional<Long> end = logs.endOffset(name)
                 .or(() -> local.follower(name, id).map(LocalReplicas.Follower::endOffset))
@@ -164,20 +191,24 @@ public final class ClusterReplicas implements ReplicationView {
                 unboxed(lag),
                 PartitionMetadata.isInSync(partition.registration(), id)
                         ? Optional.empty()
-                        : Optional.of(explain(partition, id, logs)));
+                        : Optional.of(explain(new CauseRules(partition, id, logs, localId), end, found)),
+                List.copyOf(found.of(partition.replica(id))));
     }
 
-    private ReplicaStatus.OutOfSync explain(PartitionMetadata partition, int id, BrokerLogs logs) {
+    private ReplicaStatus.OutOfSync explain(CauseRules rules, Optional<Long> end, Found found) {
+        PartitionMetadata partition = rules.partition();
         long nowMs = time.milliseconds();
         // The time is missing if the replica has joined the ISR during this call.
-        Since since = outOfSync.find(partition.replica(id)).orElse(new Since(nowMs, true));
+        Since since = outOfSync.find(partition.replica(rules.brokerId())).orElse(new Since(nowMs, true));
         long outMs = Math.max(0, nowMs - since.timeMs());
         return new ReplicaStatus.OutOfSync(
-                outMs, since.isEarlier(), new CauseRules(partition, id, logs, localId).find(local, nowMs, outMs));
+                outMs,
+                since.isEarlier(),
+                rules.find(local, nowMs, outMs, end, found.of(partition.replica(partition.leader()))));
     }
 
-    private static Map<Integer, String> unanswered(Map<Integer, BrokerLogs> reports) {
-        Map<Integer, String> reasons = new HashMap<>();
+    private static Map<Integer, String> unanswered(Map<Integer, BrokerLogs> reports, Found found) {
+        Map<Integer, String> reasons = new HashMap<>(found.unanswered());
         reports.forEach((id, logs) -> logs.problem().ifPresent(reason -> reasons.put(id, reason)));
         return Map.copyOf(reasons);
     }

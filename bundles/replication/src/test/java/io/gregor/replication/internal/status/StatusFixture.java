@@ -1,12 +1,17 @@
 package io.gregor.replication.internal.status;
 
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.replication.internal.fetcher.FetchStatus;
+import io.gregor.testing.Fake;
 import io.gregor.testing.ManualTime;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -33,6 +38,11 @@ abstract class StatusFixture {
     LocalReplicas.Follower seenByLeader = new LocalReplicas.Follower(-1, 0, 0);
     Optional<FetchStatus> seenByFollower = Optional.empty();
 
+    final Map<Integer, ReplicaProblems> problems = new HashMap<>();
+
+    /** What a broker responds in place of its problems. */
+    final Map<Integer, CompletableFuture<byte[]>> responses = new HashMap<>();
+
     private final List<ClusterReplicas> views = List.of(view(LEADER), view(FOLLOWER), view(OTHER));
     private MetadataImage image = MetadataImage.EMPTY;
 
@@ -48,7 +58,14 @@ abstract class StatusFixture {
                 return id == FOLLOWER ? seenByFollower : Optional.empty();
             }
         };
-        return new ClusterReplicas(id, 1, local, new LogSurvey(brokers::open, () -> "INTERNAL", time));
+        ReplicaProblems own =
+                new ReplicaProblems(id, () -> Fake.of(Peers.class, (proxy, method, call) -> call((int) call[0])));
+        problems.put(id, own);
+        return new ClusterReplicas(id, 1, local, new LogSurvey(brokers::open, () -> "INTERNAL", time), own);
+    }
+
+    private CompletableFuture<byte[]> call(int id) {
+        return responses.getOrDefault(id, problems.get(id).run(ReplicaProblems.OPERATION, 0, new byte[0]));
     }
 
     ClusterReplicas on(int id) {
