@@ -32,7 +32,7 @@ const TABLES = {
     title: 'Replicas behind',
     words: ['replica:list', '--problems', ...TOP],
     everyMs: 10_000,
-    key: row => `${row.topic} ${row.partition} ${row.out}`,
+    key: row => `${row.topic} ${row.partition} ${row.broker} ${row.why}`,
     none: 'No replica has fallen behind.',
     columns: [partition, state,
       {title: 'Leader', field: 'leader', number: count},

@@ -3,6 +3,7 @@ package io.gregor.itest;
 import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.RolloutCases;
+import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
@@ -56,6 +57,9 @@ class ClusterIT {
 
     @Nested
     class ReplicaShell extends ReplicaShellCases {}
+
+    @Nested
+    class Damage extends DamageCases {}
 
     @Nested
     class WaitingProduce extends WaitingProduceCases {}

@@ -2,6 +2,8 @@ package io.gregor.replication;
 
 import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.ReplicasState;
 import io.gregor.internal.handover.Slot;
@@ -18,19 +20,23 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
+import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
+import io.gregor.replication.internal.Healing;
 import io.gregor.replication.internal.ReplicaManager;
 import io.gregor.replication.internal.ReplicasSubscriber;
 import io.gregor.replication.internal.fetcher.RemoteLeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.status.ClusterReplicas;
+import io.gregor.replication.internal.status.ReplicaProblems;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataImage;
@@ -60,6 +66,10 @@ public final class BrokerReplicas {
     private final DeferredRegistration<LostRecords> lossRegistration;
     private final ServiceRegistrations services;
     private final MetadataSubscription subscription;
+    private final Healing healing;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable Peers peers;
 
     @Reference(
             target = "(role=broker)",
@@ -103,7 +113,9 @@ public final class BrokerReplicas {
                 selectors::current,
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
-        ClusterReplicas view = new ClusterReplicas(node, clients, replicas.partitions(), replicas.fetchers());
+        ReplicaProblems problems = new ReplicaProblems(node.nodeId(), () -> peers);
+        this.healing = new Healing(replicas, logs, metadata::currentImage, clients, problems);
+        ClusterReplicas view = new ClusterReplicas(node, clients, replicas.partitions(), replicas.fetchers(), problems);
         this.viewRegistration = new DeferredRegistration<>(context, Role.BROKER, ReplicationView.class, view);
         this.subscription =
                 new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas, view));
@@ -112,12 +124,15 @@ public final class BrokerReplicas {
                 new DeferredRegistration<>(context, Role.BROKER, LostRecords.class, replicas.lostRecords());
         this.services = new ServiceRegistrations(context, Role.BROKER);
         services.add(NodeReconfigurable.class, new FollowerSettings(replicas));
+        services.add(PeerOperation.class, problems, Map.of(PeerOperation.NAME, ReplicaProblems.OPERATION));
+        services.add(LogVerifier.class, healing);
         slot.left().ifPresent(replicas::inherit);
         subscription.start(slot.left().map(ReplicasState::image), () -> {
             registration.publish();
             movesRegistration.publish();
             lossRegistration.publish();
             viewRegistration.publish();
+            healing.start();
         });
         slot.taken();
     }
@@ -131,6 +146,7 @@ public final class BrokerReplicas {
         movesRegistration.close();
         registration.close();
         subscription.close();
+        healing.close();
         EngineThread.run(replicas::close);
         Optional<MetadataImage> applied = subscription.applied();
         if (applied.isPresent() && Handover.NODE.isNodeRunning()) {

@@ -13,8 +13,10 @@ import io.gregor.internal.replication.Replicas.KnownLeader;
 import io.gregor.internal.replication.Replicas.OffsetQuery;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
+import io.gregor.internal.replication.Replicas.SessionFetch;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
+import io.gregor.replication.internal.damage.SuspectReads;
 import io.gregor.replication.internal.fetcher.FetcherConfig;
 import io.gregor.replication.internal.fetcher.FetcherContext;
 import io.gregor.replication.internal.fetcher.LeaderEndPoint;
@@ -167,6 +169,10 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     public ReplicaFetcherManager fetchers() {
         return fetchers;
+    }
+
+    SuspectReads suspects() {
+        return reader.suspects();
     }
 
     /** Called after a broker's registration has changed. */

@@ -181,7 +181,8 @@ final class TestBroker implements AutoCloseable {
         image = delta.apply(MetadataProvenance.EMPTY);
         metadata.setImage(image);
         BrokerClients none = Fake.of(BrokerClients.class, (proxy, method, arguments) -> null);
-        var view = new ClusterReplicas(FakeNodeConfig.of(Map.of()), none, replicas.partitions(), replicas.fetchers());
+        var view = new ClusterReplicas(
+                FakeNodeConfig.of(Map.of()), none, replicas.partitions(), replicas.fetchers(), null);
         new ReplicasSubscriber(replicas, view).follow(delta, image);
     }
 
