@@ -1,5 +1,6 @@
 package io.gregor.replication;
 
+import io.gregor.replication.internal.status.LossProblems;
 import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.cluster.PeerOperation;
@@ -114,6 +115,7 @@ public final class BrokerReplicas {
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
         ReplicaProblems problems = new ReplicaProblems(node.nodeId(), () -> peers);
+        problems.add(new LossProblems(logs.incomplete(), replicas.lostRecords()));
         this.healing = new Healing(replicas, logs, metadata::currentImage, clients, problems);
         ClusterReplicas view = new ClusterReplicas(node, clients, replicas.partitions(), replicas.fetchers(), problems);
         this.viewRegistration = new DeferredRegistration<>(context, Role.BROKER, ReplicationView.class, view);

@@ -50,6 +50,7 @@ public class LostLogCases {
         topics.awaitFullIsr(noTail);
         assertThat(topics.state(noneEligible).leader()).isEqualTo(-1);
         assertThat(cluster.shell(3, "replica:accept --all").output()).contains("lost-alone-0", "offset=" + RECORDS);
+        assertThat(cluster.shell(2, "replica:list --problems").output()).contains("incomplete", "replica:accept");
         topics.elect(ElectionType.UNCLEAN, noneEligible);
         for (TopicPartition partition : all) {
             topics.awaitFullIsr(partition);

@@ -17,6 +17,8 @@ public record ReplicaProblem(Kind kind, OptionalLong offset, String evidence, St
         /** The broker has a replacement for damaged bytes, and is writing it. */
         HEALING,
         /** The log cleaner has given the log up. */
-        UNCLEANABLE
+        UNCLEANABLE,
+        /** The replica has lost records, and cannot lead. */
+        INCOMPLETE
     }
 }

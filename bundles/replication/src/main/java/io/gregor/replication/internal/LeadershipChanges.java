@@ -104,6 +104,8 @@ final class LeadershipChanges implements AutoCloseable {
                 deletions.deleteUnassigned(changes);
             }
             delete(changes.deletes(), delta);
+            // a request to the wrong broker leaves meters too
+            delta.deletedTopicIds().forEach(id -> forgetMeters(delta.image().getTopic(id)));
             admission.decide(changes);
             incomplete.decide(changes);
             if (!changes.leaders().isEmpty() || !changes.followers().isEmpty()) {
@@ -343,6 +345,12 @@ final class LeadershipChanges implements AutoCloseable {
         }
         if (remote != null) {
             remote.close();
+        }
+    }
+
+    private void forgetMeters(@Nullable TopicImage deleted) {
+        if (deleted != null) {
+            broker.logs().topicStats().removeMetrics(deleted.name());
         }
     }
 

@@ -154,6 +154,18 @@ class LeadershipChangesTest extends ReplicaManagerFixture {
     }
 
     @Test
+    void metersOfATopicWithoutAReplicaHereGoWithIt() {
+        TopicIdPartition elsewhere = new TopicIdPartition(Uuid.randomUuid(), 0, "elsewhere");
+        broker.apply(topic(elsewhere), partition(elsewhere, List.of(2), List.of(2)));
+        broker.produce(ONE, elsewhere, records("a"));
+        assertThat(broker.replicas.topicStats().isTopicStatsExisted("elsewhere")).isTrue();
+
+        broker.apply(noTopic(elsewhere));
+
+        assertThat(broker.replicas.topicStats().isTopicStatsExisted("elsewhere")).isFalse();
+    }
+
+    @Test
     void failingListenerHarmsNeitherThePartitionNorOtherListeners() {
         List<String> calls = new ArrayList<>();
         PartitionListener failing = Fake.of(PartitionListener.class, (proxy, method, arguments) -> {

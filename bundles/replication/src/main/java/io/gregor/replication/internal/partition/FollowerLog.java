@@ -211,15 +211,17 @@ public final class FollowerLog {
         rewrite(log -> {
             long offset = Math.min(target.applyAsLong(log), log.logEndOffset());
             boolean wasCommitted = offset < log.highWatermark();
+            String kept = wasCommitted ? " " + CommittedRecords.setAside(log, offset) : "";
             LOGGER.atLevel(wasCommitted ? Level.WARN : Level.INFO)
                     .log(
-                            "follower truncates{}: partition={} leaderEpoch={} from={} to={} highWatermark={}",
+                            "follower truncates{}: partition={} leaderEpoch={} from={} to={} highWatermark={}{}",
                             wasCommitted ? " below its high watermark, the leader lacks committed records" : "",
                             partition.topicPartition(),
                             leaderEpoch,
                             log.logEndOffset(),
                             offset,
-                            log.highWatermark());
+                            log.highWatermark(),
+                            kept);
             return cut(log, offset);
         });
     }

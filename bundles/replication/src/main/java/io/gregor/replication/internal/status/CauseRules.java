@@ -21,9 +21,10 @@ import org.apache.kafka.metadata.PartitionRegistration;
  *
  * @param brokerId the replica's broker
  * @param logs what that broker has reported
+ * @param isIncomplete whether it has lost records; its directory then counts as offline although no disk has failed
  * @param localId this broker
  */
-record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, int localId) {
+record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, boolean isIncomplete, int localId) {
     /** A fetch or a throttled read this recent still describes the follower. */
     private static final long RECENT_MS = 5_000;
 
@@ -71,7 +72,7 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, in
             return Optional.of(
                     observed(Kind.STOPPING, "it is in controlled shutdown", "start it again when it has stopped"));
         }
-        if (!broker.hasOnlineDir(partition.registration().directory(brokerId))) {
+        if (!isIncomplete && !broker.hasOnlineDir(partition.registration().directory(brokerId))) {
             return Optional.of(disk(true));
         }
         if (!partition.registration().hasLeader()) {

@@ -1,5 +1,6 @@
 package io.gregor.replication.internal.status;
 
+import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
@@ -182,6 +183,8 @@ public final class ClusterReplicas implements ReplicationView {
                 .or(() -> local.follower(name, id).map(LocalReplicas.Follower::endOffset))
                 .filter(offset -> offset >= 0);
         Optional<Long> lag = leader.endOffset(name).flatMap(leaderEnd -> end.map(own -> Math.max(0, leaderEnd - own)));
+        List<ReplicaProblem> problems = List.copyOf(found.of(partition.replica(id)));
+        boolean isIncomplete = problems.stream().anyMatch(one -> one.kind() == ReplicaProblem.Kind.INCOMPLETE);
         return new ReplicaStatus(
                 id,
                 partition.broker(id).flatMap(BrokerRegistration::rack),
@@ -191,8 +194,8 @@ public final class ClusterReplicas implements ReplicationView {
                 unboxed(lag),
                 PartitionMetadata.isInSync(partition.registration(), id)
                         ? Optional.empty()
-                        : Optional.of(explain(new CauseRules(partition, id, logs, localId), end, found)),
-                List.copyOf(found.of(partition.replica(id))));
+                        : Optional.of(explain(new CauseRules(partition, id, logs, isIncomplete, localId), end, found)),
+                problems);
     }
 
     private ReplicaStatus.OutOfSync explain(CauseRules rules, Optional<Long> end, Found found) {
