@@ -2,14 +2,19 @@ package io.gregor.metadata.internal;
 
 import io.gregor.internal.storage.DiskAccess;
 import io.gregor.internal.storage.SmallFiles;
+import io.gregor.internal.storage.StorageFaultException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.FileRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.metadata.bootstrap.BootstrapMetadata;
 import org.apache.kafka.raft.FileQuorumStateStore;
@@ -24,6 +29,8 @@ import org.slf4j.LoggerFactory;
 record MetadataFiles(Path folder) {
     private static final Logger LOGGER = LoggerFactory.getLogger(MetadataFiles.class);
     private static final int OFFSET_DIGITS = 20;
+    private static final String SNAPSHOT = "\\d{20}-\\d{10}\\.checkpoint";
+    private static final String SEGMENT = "\\d{20}\\.log";
 
     /** Deletes damaged files that opening the log writes again, and throws {@link StorageFaultException} for others. */
     void check() throws IOException {
@@ -33,7 +40,7 @@ record MetadataFiles(Path folder) {
                 file -> new FileQuorumStateStore(file.toFile()).readElectionState(),
                 "delete it; it holds this node's last vote, so start one of several controllers only while the others"
                         + " have a leader");
-        List<Path> snapshots = list("\\d{20}-\\d{10}\\.checkpoint");
+        List<Path> snapshots = list(SNAPSHOT);
         if (!snapshots.isEmpty()) {
             SmallFiles.requireIntact(
                     snapshots.get(snapshots.size() - 1),
@@ -51,12 +58,64 @@ record MetadataFiles(Path folder) {
         SmallFiles.requireIntact(
                 folder.resolveSibling("bootstrap.checkpoint"),
                 BootstrapMetadata::fromCheckpointFile,
-                "delete it if the cluster has run before; otherwise empty the directory and format it again");
+                "delete it if the cluster has run before; otherwise empty the directory, which deletes all data in it,"
+                        + " and format it again");
+    }
+
+    /** Throws a {@link StorageFaultException} if recovery, which cuts at a damaged batch, would lose committed records. */
+    void checkCommitted() throws IOException {
+        long committed = CommittedOffset.stored(folder);
+        long inSnapshots =
+                list(SNAPSHOT).stream().mapToLong(MetadataFiles::offset).max().orElse(0);
+        if (committed <= inSnapshots) {
+            return;
+        }
+        long end = 0;
+        Path last = folder;
+        for (Path segment : list(SEGMENT)) {
+            if (offset(segment) > Math.max(end, inSnapshots)) {
+                break;
+            }
+            last = segment;
+            ValidPart valid = validPart(segment);
+            end = valid.endOffset();
+            if (!valid.isAll()) {
+                break;
+            }
+        }
+        end = Math.max(end, inSnapshots);
+        if (end < committed) {
+            throw new StorageFaultException("metadata log is damaged or incomplete: file=" + last + " is usable up to"
+                    + " offset=" + end + ", but offset=" + committed
+                    + " was committed, and this is the only controller;"
+                    + " nothing was cut: restore the folder from a backup or from a broker (docs/controllers.md); to"
+                    + " lose the topics, users and ACLs that were created in between, delete "
+                    + folder.resolve(CommittedOffset.FILE_NAME));
+        }
+    }
+
+    /** The end of a segment's batches before the first damaged one. */
+    private record ValidPart(long endOffset, boolean isAll) {}
+
+    private static ValidPart validPart(Path segment) throws IOException {
+        long end = offset(segment);
+        try (FileChannel channel = FileChannel.open(segment)) {
+            ByteBuffer content = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+            long validBytes = 0;
+            for (RecordBatch batch : MemoryRecords.readableRecords(content).batches()) {
+                batch.ensureValid();
+                end = batch.nextOffset();
+                validBytes += batch.sizeInBytes();
+            }
+            return new ValidPart(end, validBytes == channel.size());
+        } catch (KafkaException damaged) {
+            return new ValidPart(end, false);
+        }
     }
 
     /** Whether the log reaches back to offset 0 or to the previous snapshot. */
     private boolean isLatestRedundant(List<Path> snapshots) throws IOException {
-        List<Path> segments = list("\\d{20}\\.log");
+        List<Path> segments = list(SEGMENT);
         long previous = snapshots.size() > 1 ? offset(snapshots.get(snapshots.size() - 2)) : 0;
         return !segments.isEmpty() && Files.size(segments.get(0)) > 0 && offset(segments.get(0)) <= previous;
     }

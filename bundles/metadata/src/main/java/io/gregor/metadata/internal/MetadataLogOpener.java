@@ -12,6 +12,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.MetadataLogConfig;
+import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.internals.KafkaRaftLog;
 import org.apache.kafka.server.util.KafkaScheduler;
 import org.slf4j.Logger;
@@ -22,6 +23,12 @@ final class MetadataLogOpener {
     private static final Logger LOGGER = LoggerFactory.getLogger(MetadataLogOpener.class);
 
     private MetadataLogOpener() {}
+
+    /** One of several controllers fetches again what recovery cuts. */
+    private static boolean hasOnlyCopy(NodeConfig config) {
+        QuorumConfig quorum = new QuorumConfig(config.values());
+        return (quorum.voters().isEmpty() ? quorum.bootstrapServers() : quorum.voters()).size() == 1;
+    }
 
     /** Starts the log's scheduler, whose thread has this prefix. Throws a {@link StorageFaultException} if it fails. */
     static RaftState.Log open(NodeConfig config, String threadPrefix) {
@@ -39,6 +46,9 @@ final class MetadataLogOpener {
             files.check();
             if (config.roles().contains(Role.CONTROLLER)) {
                 files.checkBootstrap();
+                if (hasOnlyCopy(config)) {
+                    files.checkCommitted();
+                }
             }
             KafkaRaftLog log = KafkaRaftLog.createLog(
                     Topic.CLUSTER_METADATA_TOPIC_PARTITION,
@@ -48,6 +58,7 @@ final class MetadataLogOpener {
                     scheduler,
                     new MetadataLogConfig(config.values()),
                     config.nodeId());
+            new CommittedOffset(log, folder).restore();
             return new RaftState.Log(log, scheduler, folder, directory.lock());
         } catch (IOException | RuntimeException | InternalError fault) {
             Utils.swallow(LOGGER, scheduler::shutdown);

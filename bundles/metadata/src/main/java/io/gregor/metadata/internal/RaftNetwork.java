@@ -5,17 +5,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.KafkaNetworkChannel;
 import org.apache.kafka.raft.NetworkChannel;
+import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
-import org.apache.kafka.raft.VoterSet;
 
 /**
  * Raft's channel to other nodes, for as long as one version of this bundle serves. When it closes, its requests fail, so
@@ -23,17 +23,24 @@ import org.apache.kafka.raft.VoterSet;
  */
 final class RaftNetwork implements NetworkChannel {
     private final KafkaNetworkChannel kafka;
+    private final NetworkChannel checked;
     private final NetworkChannel channel;
     private final OutgoingSecurity security;
     private final Set<Runnable> failures = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     /** Starts the channel's thread. Closing it closes {@code security} too. */
-    RaftNetwork(KafkaNetworkChannel kafka, Supplier<VoterSet> voters, OutgoingSecurity security) {
+    RaftNetwork(KafkaNetworkChannel kafka, RaftLog log, OwnQuorum quorum, OutgoingSecurity security) {
         this.kafka = kafka;
-        this.channel = new BootstrapFallback(kafka, voters);
+        this.checked = new LeaderCheck(kafka, log, quorum, Time.SYSTEM);
+        this.channel = new BootstrapFallback(checked, quorum::voters);
         this.security = security;
         kafka.start();
+    }
+
+    /** The same channel without substitutes for bootstrap servers. */
+    NetworkChannel direct() {
+        return checked;
     }
 
     @Override

@@ -13,10 +13,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
@@ -28,9 +30,11 @@ import org.apache.kafka.raft.FileQuorumStateStore;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.QuorumConfig;
+import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftManager;
+import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.TimingWheelExpirationService;
 import org.apache.kafka.raft.VoterSet;
@@ -56,6 +60,9 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private final RaftState state;
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final VoterAddress address;
+    private final OwnQuorum quorum;
+    private final RivalSearch rivals;
+    private final CommittedOffset committed;
 
     /**
      * Takes the Raft client that a predecessor has left. Otherwise opens the metadata log, which recovers it where needed,
@@ -76,14 +83,18 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         this.security = security;
         this.logContext = new LogContext("[RaftManager id=" + config.nodeId() + "] ");
         this.threadPrefix = "kafka-" + config.nodeId() + "-raft";
+        quorum = new OwnQuorum(config, identity, this::voters, new OwnQuorum.Reports(LOGGER::error, this::end));
         state = left.orElseGet(() -> build(identity, endpoints));
         client = state.driver().client();
         Relay<NetworkChannel> network = state.relays().network();
         if (left.isPresent()) {
             Utils.closeQuietly(network.target(), "network channel"); // first, because both have the same metrics
-            network.to(openNetwork());
+            network.to(openNetwork(state.log().log()));
         }
-        state.relays().afterPoll().to(new RaftPacing(client));
+        rivals = new RivalSearch(((RaftNetwork) network.target()).direct(), quorum);
+        committed = new CommittedOffset(state.log().log(), state.log().folder());
+        RaftPacing pacing = new RaftPacing(client);
+        state.relays().afterPoll().to(() -> afterPoll(pacing));
         ReplicaKey self = ReplicaKey.of(config.nodeId(), identity.metadataDirectoryId());
         address = new VoterAddress(client, self, network.target().listenerName(), endpoints.view(), this::voters);
     }
@@ -91,14 +102,14 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private RaftState build(NodeIdentity identity, QuorumEndpoints endpoints) {
         RaftState.Log log = MetadataLogOpener.open(config, threadPrefix);
         RaftState.Relays relays = new RaftState.Relays(
-                Relay.of(NetworkChannel.class, openNetwork()),
+                Relay.of(NetworkChannel.class, openNetwork(log.log())),
                 endpoints.addresses(),
                 Relay.of(FaultHandler.class, FaultHandlerException::new),
                 Relay.of(Runnable.class, () -> {}),
                 Relay.of(ExternalKRaftMetrics.class, ignored -> {}));
         TicklessTimer timer = new TicklessTimer("raft-expiration-executor");
         TimingWheelExpirationService expiration = new TimingWheelExpirationService(timer);
-        QuorumConfig quorum = new QuorumConfig(config.values());
+        QuorumConfig settings = new QuorumConfig(config.values());
         KafkaRaftClient<ApiMessageAndVersion> made = new KafkaRaftClient<>(
                 OptionalInt.of(config.nodeId()),
                 identity.metadataDirectoryId(),
@@ -110,16 +121,30 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                 logContext,
                 config.roles().contains(Role.CONTROLLER),
                 identity.clusterId(),
-                QuorumConfig.parseBootstrapServers(quorum.bootstrapServers()),
+                QuorumConfig.parseBootstrapServers(settings.bootstrapServers()),
                 endpoints.view(),
                 Feature.KRAFT_VERSION.supportedVersionRange(),
-                quorum);
+                settings);
         RaftDriver driver = new RaftDriver(made, threadPrefix, relays, logContext);
         return new RaftState(driver, log, new RaftState.Expiration(expiration, timer), relays, config);
     }
 
-    private RaftNetwork openNetwork() {
-        return new RaftNetwork(RaftChannel.open(security, metrics, logContext, threadPrefix), this::voters, security);
+    private RaftNetwork openNetwork(RaftLog log) {
+        return new RaftNetwork(RaftChannel.open(security, metrics, logContext, threadPrefix), log, quorum, security);
+    }
+
+    private void afterPoll(RaftPacing pacing) {
+        long nowMs = Time.SYSTEM.hiResClockMs();
+        committed.maybeWrite(nowMs);
+        QuorumState role = RaftInternals.quorum(client);
+        if (role.isLeader()) {
+            rivals.maybeAsk(role.epoch(), nowMs);
+        }
+        pacing.run();
+    }
+
+    private void end(String reason) {
+        var unused = state.relays().fatal().target().handleFault(reason);
     }
 
     private VoterSet voters() {
@@ -145,7 +170,11 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                         cause));
     }
 
-    /** Reads the quorum state and starts the thread. From then on Raft handles requests. */
+    /**
+     * Reads the quorum state and starts the thread. From then on Raft handles requests.
+     *
+     * @throws StorageFaultException if the disk fails, or if this node would found a quorum beside another one
+     */
     public void start() {
         Path folder = state.log().folder();
         try {
@@ -157,6 +186,9 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                     state.relays().metrics().proxy());
         } catch (UncheckedIOException | KafkaStorageException | InternalError fault) {
             throw DiskAccess.explain(folder, fault);
+        }
+        if (raftLog().endOffset().offset() == 0 && quorum.isOnlyVoter()) {
+            rivals.requireNone(config.metadataLogDir());
         }
         state.driver().start();
     }
@@ -174,6 +206,10 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     @Override
     public CompletionStage<ApiMessage> handleRequest(
             RequestContext context, RequestHeader header, ApiMessage request, long createdTimeMs) {
+        if (!quorum.admits(request)) {
+            return CompletableFuture.completedFuture(
+                    RaftUtil.errorResponse(header.apiKey(), Errors.BROKER_NOT_AVAILABLE));
+        }
         return waiting.add(() -> state.driver().handleRequest(context, header, request, createdTimeMs));
     }
 
@@ -201,6 +237,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         Utils.closeQuietly(timer, "expiration timer");
         Utils.swallow(LOGGER, state.driver()::shutdown);
         waiting.close();
+        committed.write();
         Utils.swallow(LOGGER, state.log().scheduler()::shutdown);
         Utils.closeQuietly(state.relays().network().target(), "network channel");
         Utils.closeQuietly(state.log().log(), "metadata log");
