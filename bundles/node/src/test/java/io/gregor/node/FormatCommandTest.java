@@ -85,6 +85,58 @@ class FormatCommandTest {
     }
 
     @Test
+    void warnsOfStandaloneBesideOtherControllers() {
+        String servers = "controller.quorum.bootstrap.servers=127.0.0.1:9093,h:9093";
+
+        assertThat(run("-t", CLUSTER, "-c", controller.toString(), "-s", "--override", servers))
+                .isZero();
+
+        assertThat(shown(out)).contains("warning: --standalone", "--no-initial-controllers to all others");
+    }
+
+    @Test
+    void unattendedItFormatsNewDirectoriesAndFinishesAnInterruptedFormat() throws IOException {
+        assertThat(unattended()).isZero();
+        Files.delete(home.resolve("c/meta.properties"));
+
+        assertThat(unattended()).isZero();
+        assertThat(unattended()).isZero();
+        assertThat(shown(out)).doesNotContain("warning");
+    }
+
+    @Test
+    void unattendedItLeavesLogsWithoutMetaPropertiesAlone() throws IOException {
+        addLog("d");
+
+        assertThat(unattended()).isOne();
+
+        assertThat(shown(err)).contains("directory=" + home.resolve("d") + " has logs but no meta.properties");
+        assertThat(home.resolve("c")).doesNotExist();
+    }
+
+    @Test
+    void unattendedItDoesNotReplaceTheMetadataOfAControllerWithLogs() throws IOException {
+        unattended();
+        addLog("d");
+        Files.move(home.resolve("c"), home.resolve("not-mounted"));
+
+        assertThat(unattended()).isOne();
+
+        assertThat(shown(err)).contains("is empty while other directories have logs", "are lost");
+        assertThat(home.resolve("c")).doesNotExist();
+    }
+
+    private int unattended() {
+        String directories = "log.dirs=" + home.resolve("c") + "," + home.resolve("d");
+        return run("-t", CLUSTER, "-c", controller.toString(), "-s", "--unattended", "--override", directories);
+    }
+
+    private void addLog(String directory) throws IOException {
+        Path folder = Files.createDirectories(home.resolve(directory).resolve("orders-0"));
+        Files.writeString(folder.resolve("00000000000000000000.log"), "records");
+    }
+
+    @Test
     void aControllerThatJoinsLaterStartsWithoutVoters() {
         assertThat(run("-t", CLUSTER, "-c", controller.toString(), "-N")).isZero();
         assertThat(run("-t", CLUSTER, "-c", controller.toString(), "-N", "-s")).isOne();

@@ -1,6 +1,7 @@
 package io.gregor.node.internal.directory;
 
 import io.gregor.internal.storage.DiskAccess;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -24,6 +25,9 @@ final class DirectoryContent {
     /** What file systems and storage appliances put on a new volume, such as .zfs, .snapshot, #recycle or @eaDir. */
     private static final Pattern OF_FILE_SYSTEM =
             Pattern.compile("[.#@~$].*|lost\\+found|a?quota\\.(user|group)|System Volume Information");
+
+    private static final String BOOTSTRAP_SNAPSHOT =
+            Snapshots.filenameFromSnapshotId(Snapshots.BOOTSTRAP_SNAPSHOT_ID) + Snapshots.SUFFIX;
 
     private DirectoryContent() {}
 
@@ -54,6 +58,20 @@ final class DirectoryContent {
         }
     }
 
+    /** Whether this is a folder with a segment that is not empty. */
+    static boolean hasSegments(Path folder) {
+        File[] segments = folder.toFile().listFiles(file -> file.getName().endsWith(".log") && file.length() > 0);
+        return segments != null && segments.length > 0;
+    }
+
+    /** Whether the directory has metadata that a quorum has written. */
+    static boolean hasMetadataRecords(Path directory) {
+        Path folder = directory.resolve(METADATA_LOG);
+        return hasSegments(folder)
+                || entries(folder).stream()
+                        .anyMatch(name -> name.endsWith(Snapshots.SUFFIX) && !name.equals(BOOTSTRAP_SNAPSHOT));
+    }
+
     /** Whether the directory has a metadata log, or is formatted for one and has not been used yet. */
     static boolean hasMetadata(Path directory) {
         List<String> names = entries(directory.resolve(METADATA_LOG));
@@ -61,10 +79,9 @@ final class DirectoryContent {
             return entries(directory)
                     .equals(List.of("bootstrap.checkpoint", MetaPropertiesEnsemble.META_PROPERTIES_NAME));
         }
-        String bootstrap = Snapshots.filenameFromSnapshotId(Snapshots.BOOTSTRAP_SNAPSHOT_ID) + Snapshots.SUFFIX;
         boolean isUsed = names.contains(FileQuorumStateStore.DEFAULT_FILE_NAME);
         return names.stream()
-                .filter(name -> !(isUsed && name.equals(bootstrap)))
+                .filter(name -> !(isUsed && name.equals(BOOTSTRAP_SNAPSHOT)))
                 .anyMatch(name -> name.endsWith(".log") || name.endsWith(Snapshots.SUFFIX));
     }
 }

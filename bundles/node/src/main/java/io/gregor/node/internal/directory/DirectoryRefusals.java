@@ -33,7 +33,7 @@ record DirectoryRefusals(NodeConfig config, Settings settings, @Nullable HomeIde
                     + ", but this home has kept cluster.id=" + clusterId + " in "
                     + new TreeSet<>(remembered.directories().keySet()) + ": mount the disk or correct log.dirs ("
                     + settings.origin("log.dirs") + "); "
-                    + (isAll ? "for a new cluster, delete " + homeFile() + "; " : "")
+                    + (isAll ? "for a new cluster without this one's topics, delete " + homeFile() + "; " : "")
                     + "if the disk was replaced and its data is lost, format it " + format);
         }
         if (isAll) {
@@ -43,6 +43,15 @@ record DirectoryRefusals(NodeConfig config, Settings settings, @Nullable HomeIde
         }
         return new InvalidSettingsException(
                 "log directory is not formatted while others are: directories=" + empty + ", format it " + format);
+    }
+
+    /** For empty directories that this node would format for a new cluster, if no node of an old one called it. */
+    InvalidSettingsException awaited(Set<Path> empty, String host) {
+        return new InvalidSettingsException("log directories are empty: directories=" + empty + ", but a node at host="
+                + host + " calls this controller, so its cluster exists already and no second one is formatted: mount"
+                + " the disk or correct log.dirs (" + settings.origin("log.dirs") + "); for a new cluster, stop that"
+                + " node first; if the disk is lost, take the cluster's id and format it "
+                + format(UNKNOWN_CLUSTER, true));
     }
 
     /** For a directory that holds files and no {@code meta.properties}. */

@@ -12,10 +12,14 @@ import java.util.stream.Collectors;
 
 /** Writes the {@code gregor format} command for this node, so that it can be pasted into a shell. Immutable. */
 record FormatAdvice(NodeConfig config, Settings settings) {
+    static final String LOSS_OF_METADATA =
+            "as the only voter, this node then starts without the cluster's topics, users"
+                    + " and ACLs, and nodes that have them refuse it; docs/controllers.md says how to keep them";
+
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
 
     /**
-     * Returns the end of a message: {@code with: COMMAND}. The command leaves formatted directories alone.
+     * Returns the end of a message: what it costs, and {@code with: COMMAND}. The command leaves formatted directories alone.
      *
      * @param isForMetadata whether the metadata directory is among those to format
      */
@@ -32,18 +36,27 @@ record FormatAdvice(NodeConfig config, Settings settings) {
             }
         }
         words.add("--ignore-formatted");
-        String caveat = "";
         AutoFormat format = new AutoFormat(config);
-        if (format.isDynamic() && config.roles().contains(Role.CONTROLLER)) {
-            if (isForMetadata && format.isAlone()) {
-                words.add("--standalone");
-                caveat = "(if other controllers have joined, replace the last option by --no-initial-controllers) ";
-            } else {
-                words.add("--no-initial-controllers");
-                caveat = isForMetadata ? "(for a new quorum, replace the last option by --initial-controllers) " : "";
-            }
+        boolean isController = config.roles().contains(Role.CONTROLLER);
+        if (format.isDynamic() && isController) {
+            words.add(isForMetadata && format.isAlone() ? "--standalone" : "--no-initial-controllers");
         }
-        return caveat + "with: " + words.stream().map(FormatAdvice::quoted).collect(Collectors.joining(" "));
+        return (isForMetadata && isController ? "(" + caveat(format) + ") " : "") + "with: "
+                + words.stream().map(FormatAdvice::quoted).collect(Collectors.joining(" "));
+    }
+
+    private static String caveat(AutoFormat format) {
+        if (format.isAlone()) {
+            return format.isDynamic()
+                    ? "if other controllers have joined, replace the last option by --no-initial-controllers; "
+                            + LOSS_OF_METADATA
+                    : LOSS_OF_METADATA;
+        }
+        return format.isDynamic()
+                ? "it is then an observer until add-controller makes it a voter; for a new quorum without the topics"
+                        + " of an earlier one, replace the last option by --initial-controllers"
+                : "in a cluster that has run, only while the other controllers have their data and a leader: a"
+                        + " majority of empty controllers starts without the topics, users and ACLs";
     }
 
     private static String quoted(String word) {

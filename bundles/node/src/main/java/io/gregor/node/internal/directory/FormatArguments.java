@@ -32,7 +32,9 @@ public final class FormatArguments {
               --override KEY=VALUE           as for start, repeatable
               --home DIR                     as for start
               -g, --ignore-formatted         leave directories alone that are formatted already
-              -s, --standalone               the first controller of a dynamic quorum
+              --unattended                   the same for a script that runs at each start: refuses where a disk or a
+                                             meta.properties seems to be missing beside logs
+              -s, --standalone               the first controller of a new dynamic quorum; never for a second node
               -I, --initial-controllers ID@HOST:PORT:DIRECTORY_ID,...
                                              the first controllers of such a quorum, the same for each of them
               -N, --no-initial-controllers   a controller that joins such a quorum later
@@ -60,6 +62,7 @@ public final class FormatArguments {
     Path config;
 
     boolean isIgnoreFormatted;
+    boolean isUnattended;
     boolean isStandalone;
     boolean isNoInitialControllers;
 
@@ -109,6 +112,7 @@ public final class FormatArguments {
         switch (option) {
             case "-h", "--help" -> task = Task.HELP;
             case "-g", "--ignore-formatted" -> isIgnoreFormatted = true;
+            case "--unattended" -> isUnattended = true;
             case "-s", "--standalone" -> isStandalone = true;
             case "-N", "--no-initial-controllers" -> isNoInitialControllers = true;
             case "-t", "--cluster-id" -> clusterId = value(option, values);

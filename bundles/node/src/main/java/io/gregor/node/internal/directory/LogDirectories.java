@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.metadata.properties.MetaProperties;
 import org.apache.kafka.metadata.properties.MetaPropertiesEnsemble;
@@ -40,6 +41,7 @@ public final class LogDirectories {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.LogDirectories");
 
     private final NodeConfig config;
+    private final Settings settings;
     private final Path configFile;
     private final @Nullable HomeIdentity remembered;
     private final DirectoryRefusals refusals;
@@ -50,6 +52,7 @@ public final class LogDirectories {
 
     private LogDirectories(NodeConfig config, Settings settings) {
         this.config = config;
+        this.settings = settings;
         this.configFile = settings.file();
         this.remembered = HomeIdentity.read(config.home()).orElse(null);
         this.refusals = new DirectoryRefusals(config, settings, remembered);
@@ -57,10 +60,15 @@ public final class LogDirectories {
         directories.addAll(config.logDirs());
     }
 
-    /** Formats the directories at the first start of a single node, verifies all, and returns the node's identity. */
-    public static NodeIdentity open(NodeConfig config, Settings settings) {
+    /**
+     * Formats the directories at the first start of a single node, verifies all, and returns the node's identity.
+     *
+     * @param waitingNode asked before formatting; finds the host of a node that waits for this controller
+     */
+    public static NodeIdentity open(
+            NodeConfig config, Settings settings, Function<NodeConfig, Optional<String>> waitingNode) {
         try {
-            return new LogDirectories(config, settings).verified();
+            return new LogDirectories(config, settings).verified(waitingNode);
         } catch (StorageFaultException fault) {
             throw new InvalidSettingsException(fault.getMessage());
         }
@@ -79,9 +87,13 @@ public final class LogDirectories {
         return Optional.of(found.clusterId());
     }
 
-    private NodeIdentity verified() {
+    private NodeIdentity verified(Function<NodeConfig, Optional<String>> waitingNode) {
         readAll();
         if (isFirstStart()) {
+            Optional<String> host = waitingNode.apply(config);
+            if (host.isPresent()) {
+                throw refusals.awaited(directories, host.get());
+            }
             new AutoFormat(config).run();
             unformatted.clear();
             directories.forEach(this::read);
@@ -113,6 +125,7 @@ public final class LogDirectories {
                 && new AutoFormat(config).isAlone()) {
             throw refusals.lostMetadata(clusterId());
         }
+        StaticVoters.requireUnchanged(config, settings);
     }
 
     private void attemptFormatted(Consumer<Path> step) {

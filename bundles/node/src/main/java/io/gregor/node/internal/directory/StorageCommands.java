@@ -53,7 +53,7 @@ public final class StorageCommands {
     private static void format(FormatArguments arguments, NodeConfig config, PrintStream out) throws Exception {
         Formatter formatter = AutoFormat.formatter(config, out)
                 .setClusterId(String.valueOf(arguments.clusterId))
-                .setIgnoreFormatted(arguments.isIgnoreFormatted);
+                .setIgnoreFormatted(arguments.isIgnoreFormatted || arguments.isUnattended);
         if (arguments.releaseVersion != null) {
             formatter.setReleaseVersion(release(config, arguments.releaseVersion));
         }
@@ -63,12 +63,20 @@ public final class StorageCommands {
         setControllers(arguments, config, formatter);
         List<String> credentials = ScramArguments.read(arguments.scram);
         Optional<HomeIdentity> remembered = HomeIdentity.read(config.home());
+        FormatRisks risks = new FormatRisks(config);
+        if (arguments.isUnattended) {
+            risks.requireNone();
+        }
+        boolean isKnownCluster =
+                remembered.map(HomeIdentity::clusterId).equals(Optional.ofNullable(arguments.clusterId));
+        Optional<String> warning = risks.warning(arguments.isStandalone, isKnownCluster);
         AutoFormat.requireWritable(config);
         if (credentials.isEmpty()) {
             formatter.run();
         } else {
             formatWithCredentials(formatter.setScramArguments(credentials), credentials, config, out);
         }
+        warning.ifPresent(out::println);
         remembered.ifPresent(previous -> changeCluster(config, previous, String.valueOf(arguments.clusterId), out));
     }
 

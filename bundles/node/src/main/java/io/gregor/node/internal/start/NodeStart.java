@@ -13,6 +13,7 @@ import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.directory.LogDirectories;
+import io.gregor.node.internal.directory.WaitingNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -107,7 +108,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
         Relay<NodeConfig> lasting = Relay.of(NodeConfig.class, config);
         register(NodeConfig.class, lasting.proxy(), Map.of(STARTED_NS, startedNs));
 
-        NodeIdentity identity = LogDirectories.open(config, settings);
+        NodeIdentity identity = LogDirectories.open(config, settings, WaitingNodes::find);
         register(NodeIdentity.class, identity, Map.of());
 
         NodeMetrics metrics = NodeMetrics.open(config, identity.clusterId(), shutdown);

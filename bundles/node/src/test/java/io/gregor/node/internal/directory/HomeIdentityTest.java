@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.NodeFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,17 @@ class HomeIdentityTest {
         runCommandOf(refusal(settings));
 
         assertThat(open(settings).clusterId()).isEqualTo(clusterId);
+    }
+
+    @Test
+    void theAdviceToFormatAControllerSaysWhatIsLost() throws Exception {
+        open();
+        delete("data");
+
+        assertThat(refusal("controller.quorum.voters=1@127.0.0.1:9093,2@h:9093"))
+                .contains("a majority of empty controllers starts without the topics");
+        assertThat(refusal()).contains("starts without the cluster's topics");
+        assertThat(runCommandOf(refusal())).contains("warning:", "starts without the cluster's topics");
     }
 
     @Test
@@ -160,13 +173,15 @@ class HomeIdentityTest {
     }
 
     /** Takes --home out of the command, as bin/gregor does. */
-    private void runCommandOf(String refusal) throws Exception {
+    private String runCommandOf(String refusal) throws Exception {
         String command = refusal.substring(refusal.indexOf("format -t")).replace(" --home " + home, "");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
         System.setProperty("gregor.home", home.toString());
         try {
             StorageCommands.run(
                     FormatArguments.parse(List.of(command.split(" "))),
-                    new PrintStream(OutputStream.nullOutputStream()));
+                    new PrintStream(out, true, StandardCharsets.UTF_8));
+            return out.toString(StandardCharsets.UTF_8);
         } finally {
             System.clearProperty("gregor.home");
         }
@@ -183,7 +198,7 @@ class HomeIdentityTest {
     }
 
     private static NodeIdentity open(NodeFile file) {
-        return LogDirectories.open(file.read(), file.settings());
+        return LogDirectories.open(file.read(), file.settings(), config -> Optional.empty());
     }
 
     private void delete(String name) throws IOException {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -195,7 +196,7 @@ class LogDirectoriesTest {
     }
 
     private static NodeIdentity open(NodeFile file) {
-        return LogDirectories.open(file.read(), file.settings());
+        return LogDirectories.open(file.read(), file.settings(), config -> Optional.empty());
     }
 
     private String properties(String directory) throws IOException {
