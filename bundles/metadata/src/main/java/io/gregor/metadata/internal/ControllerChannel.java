@@ -4,7 +4,6 @@ import io.gregor.internal.node.Role;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NodeApiVersions;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
@@ -54,13 +53,11 @@ public final class ControllerChannel implements NodeToControllerChannelManager {
                 true);
         this.retryTimeoutMs = retryTimeoutMs;
         this.client = new OutgoingClient(security, Destinations.UNREGISTERED, settings);
-        this.thread = new NodeToControllerRequestThread(
+        this.thread = new ControllerRequestThread(
                 client,
-                new ManualMetadataUpdater(),
                 controllers,
-                config.controllerSocketTimeoutMs(),
-                Time.SYSTEM,
                 role.property() + "-" + nodeId + "-to-controller-" + name + "-channel-manager",
+                config.controllerSocketTimeoutMs(),
                 retryTimeoutMs);
     }
 
