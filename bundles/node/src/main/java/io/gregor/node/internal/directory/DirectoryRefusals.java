@@ -51,7 +51,7 @@ record DirectoryRefusals(NodeConfig config, Settings settings, @Nullable HomeIde
                 + host + " calls this controller, so its cluster exists already and no second one is formatted: mount"
                 + " the disk or correct log.dirs (" + settings.origin("log.dirs") + "); for a new cluster, stop that"
                 + " node first; if the disk is lost, take the cluster's id and format it "
-                + format(UNKNOWN_CLUSTER, true));
+                + new FormatAdvice(config, settings).forCalledController(UNKNOWN_CLUSTER));
     }
 
     /** For a directory that holds files and no {@code meta.properties}. */

@@ -24,6 +24,15 @@ record FormatAdvice(NodeConfig config, Settings settings) {
      * @param isForMetadata whether the metadata directory is among those to format
      */
     String with(String clusterId, boolean isForMetadata) {
+        return with(clusterId, isForMetadata, isForMetadata && new AutoFormat(config).isAlone());
+    }
+
+    /** The same for a controller that other nodes call. In a dynamic quorum those may be voters, so it joins them. */
+    String forCalledController(String clusterId) {
+        return with(clusterId, true, !new AutoFormat(config).isDynamic());
+    }
+
+    private String with(String clusterId, boolean isForMetadata, boolean isAlone) {
         List<String> words = new ArrayList<>();
         words.add(
                 Path.of(System.getProperty("gregor.dist", ""), "bin", "gregor").toString());
@@ -39,14 +48,14 @@ record FormatAdvice(NodeConfig config, Settings settings) {
         AutoFormat format = new AutoFormat(config);
         boolean isController = config.roles().contains(Role.CONTROLLER);
         if (format.isDynamic() && isController) {
-            words.add(isForMetadata && format.isAlone() ? "--standalone" : "--no-initial-controllers");
+            words.add(isAlone ? "--standalone" : "--no-initial-controllers");
         }
-        return (isForMetadata && isController ? "(" + caveat(format) + ") " : "") + "with: "
+        return (isForMetadata && isController ? "(" + caveat(format, isAlone) + ") " : "") + "with: "
                 + words.stream().map(FormatAdvice::quoted).collect(Collectors.joining(" "));
     }
 
-    private static String caveat(AutoFormat format) {
-        if (format.isAlone()) {
+    private static String caveat(AutoFormat format, boolean isAlone) {
+        if (isAlone) {
             return format.isDynamic()
                     ? "if other controllers have joined, replace the last option by --no-initial-controllers; "
                             + LOSS_OF_METADATA

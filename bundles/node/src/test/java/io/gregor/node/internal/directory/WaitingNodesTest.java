@@ -54,7 +54,8 @@ class WaitingNodesTest {
                 .with("controller.quorum.voters=", "controller.quorum.bootstrap.servers=localhost:9093");
 
         assertThatThrownBy(() -> LogDirectories.open(file.read(), file.settings(), config -> Optional.of("10.0.0.2")))
-                .hasMessageContainingAll("host=10.0.0.2", "--no-initial-controllers", "without the cluster's topics");
+                .hasMessageContainingAll("host=10.0.0.2", "observer")
+                .hasMessageEndingWith("--no-initial-controllers");
         assertThat(home.resolve("data")).doesNotExist();
     }
 
