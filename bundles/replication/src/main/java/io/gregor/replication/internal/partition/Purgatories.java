@@ -1,5 +1,6 @@
 package io.gregor.replication.internal.partition;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.gregor.internal.replication.TicklessTimer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class Purgatories implements AutoCloseable {
 
     private final List<TicklessTimer> timers = new ArrayList<>();
     private final TicklessTimer produceTimer;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private final DelayedOperationPurgatory<DelayedProduce> produces;
     private final DelayedOperationPurgatory<DelayedOperation> fetches;
     private final DelayedOperationPurgatory<DelayedDeleteRecords> deletions;
@@ -174,6 +176,9 @@ public final class Purgatories implements AutoCloseable {
 
     @Override
     public void close() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
         timers.forEach(TicklessTimer::wake);
         try {
             fetches.shutdown();
