@@ -1,6 +1,5 @@
 package io.gregor.replication;
 
-import io.gregor.replication.internal.status.LossProblems;
 import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.cluster.PeerOperation;
@@ -35,6 +34,7 @@ import io.gregor.replication.internal.fetcher.RemoteLeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.status.ClusterReplicas;
+import io.gregor.replication.internal.status.LossProblems;
 import io.gregor.replication.internal.status.ReplicaProblems;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,5 @@
 package io.gregor.replication.internal;
 
-import java.util.function.BiConsumer;
-import java.util.OptionalLong;
-import io.gregor.replication.internal.status.ReplicaProblems;
-import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;

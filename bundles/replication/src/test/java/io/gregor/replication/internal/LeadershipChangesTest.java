@@ -158,11 +158,13 @@ class LeadershipChangesTest extends ReplicaManagerFixture {
         TopicIdPartition elsewhere = new TopicIdPartition(Uuid.randomUuid(), 0, "elsewhere");
         broker.apply(topic(elsewhere), partition(elsewhere, List.of(2), List.of(2)));
         broker.produce(ONE, elsewhere, records("a"));
-        assertThat(broker.replicas.topicStats().isTopicStatsExisted("elsewhere")).isTrue();
+        assertThat(broker.replicas.topicStats().isTopicStatsExisted("elsewhere"))
+                .isTrue();
 
         broker.apply(noTopic(elsewhere));
 
-        assertThat(broker.replicas.topicStats().isTopicStatsExisted("elsewhere")).isFalse();
+        assertThat(broker.replicas.topicStats().isTopicStatsExisted("elsewhere"))
+                .isFalse();
     }
 
     @Test

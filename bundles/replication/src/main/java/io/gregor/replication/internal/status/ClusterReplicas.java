@@ -1,11 +1,11 @@
 package io.gregor.replication.internal.status;
 
-import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.Reassignment;
+import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.internal.replication.ReplicaStatus;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.replication.ReplicationView.Report;
