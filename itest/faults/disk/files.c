@@ -8,9 +8,11 @@
 #include <dirent.h>
 #include <err.h>
 #include <errno.h>
+#include <limits.h>
 #include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "unsynced.h"
@@ -24,11 +26,22 @@ struct file {
     struct unsynced unsynced;
 };
 
+struct hung_write {
+    struct hung_write *next;
+    fuse_req_t request;
+    fuse_ino_t id;
+    size_t length;
+    off_t offset;
+    char bytes[];
+};
+
 enum access { READS, CHANGES, ALLOCATES };
 
 int files_fault;
 static struct file root;
 static void *files_by_inode;
+static char hung_text[NAME_MAX];
+static struct hung_write *hung_writes;
 
 static struct file *file_of(fuse_ino_t id) {
     return id == FUSE_ROOT_ID ? &root : (struct file *)(uintptr_t)id;
@@ -152,10 +165,25 @@ static void on_read(fuse_req_t request, fuse_ino_t id, size_t length, off_t offs
     fuse_reply_data(request, &source, 0);
 }
 
+static bool hangs(const struct file *file) {
+    if (!hung_text[0]) return false;
+    char link[32], path[PATH_MAX] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%d", file->fd);
+    return readlink(link, path, sizeof path - 1) > 0 && strstr(path, hung_text);
+}
+
 /* The kernel sends an fsync after each write with O_SYNC, and for msync. */
 static void on_write(
     fuse_req_t request, fuse_ino_t id, const char *bytes, size_t length, off_t offset, struct fuse_file_info *) {
     struct file *file = file_of(id);
+    if (hangs(file)) {
+        struct hung_write *write = malloc(sizeof *write + length);
+        if (!write) errx(1, "out of memory");
+        *write = (struct hung_write){hung_writes, request, id, length, offset};
+        memcpy(write->bytes, bytes, length);
+        hung_writes = write;
+        return;
+    }
     if (files_fault && refused(request, offset + (off_t)length > lseek(file->fd, 0, SEEK_END) ? ALLOCATES : CHANGES)) {
         return;
     }
@@ -228,6 +256,22 @@ const struct fuse_lowlevel_ops files_operations = {
 
 void files_open(const char *directory) {
     if ((root.fd = open(directory, O_RDONLY | O_DIRECTORY)) < 0) err(2, "directory=%s cannot be opened", directory);
+}
+
+void files_hang(const char *text) {
+    snprintf(hung_text, sizeof hung_text, "%s", text);
+}
+
+/* The order does not matter: the kernel sends the next write of a file only after the answer. */
+int files_resume(void) {
+    int count = 0;
+    hung_text[0] = 0;
+    for (struct hung_write *write; (write = hung_writes); count++) {
+        hung_writes = write->next;
+        on_write(write->request, write->id, write->bytes, write->length, write->offset, NULL);
+        free(write);
+    }
+    return count;
 }
 
 struct outage {

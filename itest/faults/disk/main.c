@@ -20,6 +20,8 @@ static const char USAGE[] =
     "\n"
     "  full | read-only | failing | healthy\n"
     "                       changes the state of the disk\n"
+    "  hang TEXT            holds back writes to the files whose path contains TEXT\n"
+    "  resume               makes those writes\n"
     "  power-loss PERCENT   undoes what was not synced, except for PERCENT of each file's appended\n"
     "                       bytes, and unmounts\n"
     "\n"
@@ -33,7 +35,7 @@ static const struct {
 
 /* Returns whether the disk stays mounted. */
 static bool serve_command(void) {
-    char line[64];
+    char line[128];
     int percent;
     if (!fgets(line, sizeof line, stdin)) return false;
     line[strcspn(line, "\n")] = 0;
@@ -43,6 +45,15 @@ static bool serve_command(void) {
             puts(line);
             return true;
         }
+    }
+    if (strncmp(line, "hang ", 5) == 0) {
+        files_hang(line + 5);
+        puts(line);
+        return true;
+    }
+    if (strcmp(line, "resume") == 0) {
+        printf("hungWrites=%d\n", files_resume());
+        return true;
     }
     if (sscanf(line, "power-loss %3d", &percent) == 1 && percent >= 0 && percent <= 100) {
         struct loss loss = files_lose_unsynced(percent);

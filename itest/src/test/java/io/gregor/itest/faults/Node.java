@@ -1,7 +1,11 @@
 package io.gregor.itest.faults;
 
 import io.gregor.itest.GregorProcess.Finished;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 
 /** Shared: any thread. A node on a host of its own, where every port is free. */
 public interface Node {
@@ -21,10 +25,26 @@ public interface Node {
 
     Path home();
 
-    /** The only log directory, which also holds the metadata log. */
+    /** Holds the log directories and the metadata log. On most nodes, it is the only log directory. */
     default Path dataDirectory() {
         return home().resolve("data");
     }
+
+    /** The entries of {@code log.dirs} for the next start. */
+    List<Path> logDirectories();
+
+    /** The directory in which the metadata log has its folder. */
+    Path metadataDirectory();
+
+    /** The first log directory that has a folder with this name. */
+    default Optional<Path> logDirectoryOf(TopicPartition partition) {
+        return logDirectories().stream()
+                .filter(directory -> Files.isDirectory(directory.resolve(partition.toString())))
+                .findFirst();
+    }
+
+    /** Formats the directories that are empty. */
+    void format();
 
     /** Whether the process exists. It may be starting, paused or cut off. */
     boolean isAlive();

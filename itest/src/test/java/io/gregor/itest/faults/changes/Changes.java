@@ -60,6 +60,7 @@ public final class Changes implements Part {
                 onAll("min-isr", random -> replicas.raiseMinIsr(random)),
                 onAll("leaders", random -> replicas.moveLeaders(random)),
                 onAll("reassign", random -> replicas.moveReplicas(random)),
+                onAll("throttled-reassign", random -> replicas.moveReplicasThrottled(random)),
                 change("broker", random -> replicas.addOrRemoveBroker(random)));
         List<Fault> ofGregor = List.of(
                 onAll("listener-add", random -> listeners.addAndRemove()),

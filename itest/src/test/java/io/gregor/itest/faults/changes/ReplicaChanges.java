@@ -55,15 +55,47 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
         return plan.size() + " partitions have another leader";
     }
 
-    /** Three nodes have no room for a move, so they get a fourth. */
     String moveReplicas(Random random) {
-        String added = testbed.nodes().size() > REPLICAS ? "" : addBroker();
+        String added = makeRoom();
+        Map<TopicPartition, List<Integer>> plan = moves(random);
+        reassign(plan);
+        return added + plan.size() + " replicas moved";
+    }
+
+    /** The rate is near that of the load, so most moves end only when the throttle is gone. */
+    String moveReplicasThrottled(Random random) {
+        String added = makeRoom();
+        Map<TopicPartition, List<Integer>> plan = moves(random);
+        int bytesPerSecond = 4_000 << random.nextInt(5);
+        Throttle throttle = new Throttle(
+                testbed,
+                steps,
+                plan.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
+        throttle.set(bytesPerSecond);
+        begin(plan);
+        for (int holds = random.nextInt(2, 8); holds > 0; holds--) {
+            steps.hold();
+        }
+        int unfinished = steps.read("the reassignments", () -> Waits.get(
+                        testbed.admin().listPartitionReassignments().reassignments())
+                .size());
+        throttle.remove();
+        awaitEnd(plan);
+        return "%s%d replicas moved at %d bytes a second, %d of them only without the throttle"
+                .formatted(added, plan.size(), bytesPerSecond, unfinished);
+    }
+
+    /** Three nodes have no room for a move, so they get a fourth. */
+    private String makeRoom() {
+        return testbed.nodes().size() > REPLICAS ? "" : addBroker();
+    }
+
+    private Map<TopicPartition, List<Integer>> moves(Random random) {
         Map<TopicPartition, List<Integer>> plan = new HashMap<>();
         half(random)
                 .forEach((partition, state) ->
                         plan.put(partition, replace(state, anyReplica(state, random), stranger(state, random))));
-        reassign(plan);
-        return added + plan.size() + " replicas moved";
+        return plan;
     }
 
     /** The added broker stays until the next call, and takes part in the changes between. */
@@ -91,7 +123,7 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
             steps.await("full ISRs of " + topic, () -> assertThat(describe().entrySet())
                     .filteredOn(partition -> partition.getKey().topic().equals(topic))
                     .allMatch(partition -> partition.getValue().isr().size() >= REPLICAS));
-            settings.setOfTopic(topic, MIN_ISR, value);
+            settings.setOfTopic(topic, Map.of(MIN_ISR, value));
             steps.hold();
         }
         return MIN_ISR + " of " + topic + " raised to 3, and back to 2";
@@ -147,6 +179,11 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
     }
 
     private void reassign(Map<TopicPartition, List<Integer>> plan) {
+        begin(plan);
+        awaitEnd(plan);
+    }
+
+    private void begin(Map<TopicPartition, List<Integer>> plan) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
         plan.forEach(
                 (partition, replicas) -> request.put(partition, Optional.of(new NewPartitionReassignment(replicas))));
@@ -154,6 +191,9 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
                 "reassign",
                 () -> Waits.get(
                         testbed.admin().alterPartitionReassignments(request).all()));
+    }
+
+    private void awaitEnd(Map<TopicPartition, List<Integer>> plan) {
         steps.awaitOnAll(testbed.nodes(), "the new replicas", node -> assertThat(
                         replicasAt(node).entrySet())
                 .containsAll(plan.entrySet()));
@@ -197,9 +237,10 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
     }
 
     private Map<TopicPartition, TopicPartitionInfo> describe() {
-        Set<String> topics = Waits.get(testbed.admin()
+        Set<String> topics = new HashSet<>(Waits.get(testbed.admin()
                 .listTopics(new ListTopicsOptions().listInternal(true))
-                .names());
+                .names()));
+        topics.removeIf(topic -> topic.startsWith(ScratchTopic.PREFIX));
         Map<TopicPartition, TopicPartitionInfo> states = new TreeMap<>(Comparator.comparing(TopicPartition::toString));
         Waits.get(testbed.admin().describeTopics(topics).allTopicNames()).forEach((name, topic) -> topic.partitions()
                 .forEach(state -> states.put(new TopicPartition(name, state.partition()), state)));

@@ -46,12 +46,12 @@ final class Settings {
         awaitAccepted(node);
     }
 
-    void setOfTopic(String topic, String key, String value) {
+    void setOfTopic(String topic, Map<String, String> values) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        String what = key + "=" + value + " of " + topic;
-        steps.order("set " + what, () -> alter(testbed.voters().get(0), resource, Map.of(key, value)));
-        steps.awaitOnAll(testbed.nodes(), what, node -> assertThat(describe(node, resource, Set.of(key)))
-                .containsEntry(key, value));
+        String what = values + " of " + topic;
+        steps.order("set " + what, () -> alter(testbed.voters().get(0), resource, values));
+        steps.awaitOnAll(testbed.nodes(), what, node -> assertThat(describe(node, resource, values.keySet()))
+                .isEqualTo(values));
     }
 
     String value(Node node, String key) {

@@ -17,13 +17,13 @@ import org.apache.kafka.common.utils.Time;
  * Owned by the thread of the changes. Carries a change through faults: a step is repeated until it succeeds, so it
  * must be idempotent. Only a recent fault excuses a refusal.
  */
-final class Steps {
+public final class Steps {
     /** How long a cluster may take to heal, and a step on a healthy cluster. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private static final Duration HOLD = Duration.ofSeconds(2);
 
-    interface Step {
+    public interface Step {
         void run() throws Exception;
     }
 
@@ -34,6 +34,11 @@ final class Steps {
     Steps(Supplier<Duration> calmFor, Time time) {
         this.calmFor = calmFor;
         this.time = time;
+    }
+
+    /** For a fault that has the cluster to itself. No other fault excuses a delay, so each wait ends after a minute. */
+    public static Steps withinAFault() {
+        return new Steps(() -> LIMIT, Time.SYSTEM);
     }
 
     /** Makes a change, and returns its line for the time line. */
@@ -50,7 +55,7 @@ final class Steps {
     }
 
     /** Waits until an assertion holds. */
-    void await(String what, Step assertion) {
+    public void await(String what, Step assertion) {
         repeat(what, assertion, this::isOverdue);
     }
 
@@ -58,7 +63,7 @@ final class Steps {
         nodes.forEach(node -> await(what + " on node " + node.id(), () -> assertion.accept(node)));
     }
 
-    <T> T read(String what, Callable<T> question) {
+    public <T> T read(String what, Callable<T> question) {
         AtomicReference<T> response = new AtomicReference<>();
         await(what, () -> response.set(question.call()));
         return response.get();

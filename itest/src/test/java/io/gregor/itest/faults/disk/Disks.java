@@ -6,10 +6,12 @@ import io.gregor.itest.faults.Fault.Needs;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
+import io.gregor.itest.faults.changes.ScratchTopic;
 import io.gregor.itest.faults.disk.FaultyDisk.State;
 import io.gregor.itest.faults.hosts.Commands;
 import io.gregor.itest.faults.hosts.Health;
 import io.gregor.itest.faults.hosts.Victims;
+import io.gregor.itest.faults.work.Bystanders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -32,7 +34,8 @@ public final class Disks implements Part {
                 broken(State.READ_ONLY),
                 broken(State.FAILING),
                 new Fault("power-loss", this::powerLoss, Needs.FULL_ISRS),
-                new Fault("last-replica-power-loss", this::lastReplicaPowerLoss, Needs.FULL_ISRS_AND_NO_CHANGE));
+                new Fault("last-replica-power-loss", this::lastReplicaPowerLoss, Needs.FULL_ISRS_AND_NO_CHANGE),
+                new Fault("disk-hangs", this::hang, Needs.FULL_ISRS_AND_NO_CHANGE));
     }
 
     @Override
@@ -105,6 +108,30 @@ public final class Disks implements Part {
             }
             new Health(testbed).awaitResponses(nodes);
         });
+    }
+
+    /** Both topics have one replica, because followers share their fetcher threads between partitions. */
+    private Effect hang(Testbed testbed, Random random) {
+        Node node = Victims.one(testbed, random);
+        ScratchTopic hung = ScratchTopic.ofFault(testbed, "hung", List.of(node), Map.of());
+        ScratchTopic healthy = ScratchTopic.ofFault(testbed, "healthy", List.of(node), Map.of());
+        String pauses;
+        try (Bystanders clients = new Bystanders(node, hung.partition(), healthy.partition(), testbed.timeline())) {
+            disks.get(node).hang(hung.partition().toString());
+            int hungWrites;
+            try {
+                pauses = clients.watch();
+            } finally {
+                hungWrites = disks.get(node).resume();
+            }
+            if (hungWrites == 0) {
+                throw new IllegalStateException("no write to partition=" + hung.partition() + " reached the disk");
+            }
+            clients.awaitHungWrites();
+        }
+        hung.delete();
+        healthy.delete();
+        return Effect.done(node + ", " + pauses);
     }
 
     private String cutPower(Node node, Random random) {

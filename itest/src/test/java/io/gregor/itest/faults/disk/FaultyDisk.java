@@ -34,6 +34,16 @@ final class FaultyDisk implements AutoCloseable {
         exchange(state.word + "\n", state.word);
     }
 
+    /** Writes to the files of each folder with this name wait until {@link #resume}. */
+    synchronized void hang(String folder) {
+        exchange("hang /" + folder + "/\n", "hang");
+    }
+
+    /** Returns the number of writes that have waited. */
+    synchronized int resume() {
+        return Integer.parseInt(exchange("resume\n", "hungWrites=").split("=")[1]);
+    }
+
     /**
      * Drops what was not synced, and says how much that was. The new mount empties the kernel's cache.
      *

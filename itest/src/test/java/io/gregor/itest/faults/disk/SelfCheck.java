@@ -9,13 +9,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import io.gregor.itest.Background;
+import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.faults.Schedule;
 import io.gregor.itest.faults.disk.FaultyDisk.State;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Future;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -34,6 +40,7 @@ record SelfCheck(FaultyDisk disk, Path directory) {
             check.refusesWritesWhile(State.READ_ONLY);
             check.refusesWritesWhile(State.FAILING);
             check.syncsAgainAfterARepair();
+            check.holdsBackTheWritesOfOneFolder();
         }
         Utils.delete(directory.toFile());
     }
@@ -124,6 +131,28 @@ record SelfCheck(FaultyDisk disk, Path directory) {
         disk.repair();
 
         assertThat(synced("mapped")).hasContent("synced");
+    }
+
+    private void holdsBackTheWritesOfOneFolder() throws IOException {
+        Files.createDirectory(directory.resolve("hung"));
+        Path file = synced("hung/file");
+        disk.hang("hung");
+        Future<Void> write = Background.run(() -> {
+            try {
+                Files.writeString(file, " late", APPEND);
+            } catch (IOException fault) {
+                throw new UncheckedIOException(fault);
+            }
+        });
+        try {
+            Schedule.pass(Duration.ofMillis(200));
+            assertThat(synced("not-hung")).hasContent("synced");
+            assertThat(write).isNotDone();
+        } finally {
+            disk.resume();
+        }
+        Waits.get(write);
+        assertThat(file).hasContent("synced late");
     }
 
     private Path synced(String name) throws IOException {

@@ -43,6 +43,14 @@ public record Health(Testbed testbed) {
                 .flatMap(complaints -> complaints));
     }
 
+    /** Throws unless the cluster is whole within the time that a start may take. */
+    public void requireWhole() {
+        List<String> complaints = awaitWhole(START_LIMIT);
+        if (!complaints.isEmpty()) {
+            throw new IllegalStateException("the cluster is not whole: " + String.join(", ", complaints));
+        }
+    }
+
     private List<String> await(Duration limit, List<Node> nodes, Supplier<Stream<String>> check) {
         Instant deadline = Instant.now().plus(limit);
         while (true) {

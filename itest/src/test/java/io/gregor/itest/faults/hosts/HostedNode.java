@@ -46,6 +46,11 @@ final class HostedNode implements Node {
         Network.addHost(id);
         Commands.run("mkdir -p %s", dataDirectory());
         parts.forEach(part -> part.prepare(this));
+        format();
+    }
+
+    @Override
+    public void format() {
         Commands.run(onHost(program.format(home(), writeConfig())));
     }
 
@@ -80,11 +85,26 @@ final class HostedNode implements Node {
         return builder;
     }
 
-    private Path writeConfig() {
+    private Map<String, String> settings() {
         Map<String, String> settings = NodeSettings.of(this, testbed.voters());
         parts.forEach(part -> part.settings(this, settings));
+        return settings;
+    }
+
+    @Override
+    public List<Path> logDirectories() {
+        return Stream.of(settings().get("log.dirs").split(",")).map(Path::of).toList();
+    }
+
+    @Override
+    public Path metadataDirectory() {
+        return Path.of(
+                settings().getOrDefault("metadata.log.dir", dataDirectory().toString()));
+    }
+
+    private Path writeConfig() {
         Properties properties = new Properties();
-        properties.putAll(settings);
+        properties.putAll(settings());
         Path config = home().resolve("server.properties");
         try (OutputStream file = Files.newOutputStream(config)) {
             properties.store(file, null);

@@ -1,6 +1,7 @@
 package io.gregor.itest.faults.hosts;
 
 import io.gregor.itest.Background;
+import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
@@ -8,10 +9,12 @@ import io.gregor.itest.faults.Timeline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,6 +29,7 @@ public final class Hosts implements Testbed {
     private final Timeline timeline;
     private final List<HostedNode> nodes = new CopyOnWriteArrayList<>();
     private final AtomicInteger lastId = new AtomicInteger();
+    private final Map<Node, LiveHeap> heaps = new HashMap<>();
     private final Admin admin;
     private volatile Optional<Instant> calmSince = Optional.of(Instant.now());
 
@@ -70,7 +74,41 @@ public final class Hosts implements Testbed {
         }
     }
 
-    /** Has each node write its threads' stacks to its {@code console.log}. */
+    /** Judges the full collections since the last call. Only the main thread calls this. */
+    public void checkHeaps() {
+        nodes.forEach(node -> heap(node).check());
+    }
+
+    /** Has each voter that runs make a full collection, and judges and notes what is left. Main thread only. */
+    public void measureHeaps() {
+        checkHeaps();
+        List<Node> waiting = new ArrayList<>(voters());
+        // The JVM skips the collection while a thread is in certain native calls, so the signal is repeated.
+        Waits.soon()
+                .alias("a full collection")
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    waiting.removeIf(node -> !node.isAlive() || noteHeap(node));
+                    waiting.forEach(node -> ((HostedNode) node).signal("QUIT"));
+                    return waiting.isEmpty();
+                });
+    }
+
+    private boolean noteHeap(Node node) {
+        OptionalInt liveMb = heap(node).check();
+        liveMb.ifPresent(atRest -> timeline.note(
+                "live-heap",
+                "%s, %d MB at rest, at most %d MB"
+                        .formatted(node, atRest, heap(node).mostMb())));
+        return liveMb.isPresent();
+    }
+
+    private LiveHeap heap(Node node) {
+        return heaps.computeIfAbsent(
+                node, added -> new LiveHeap(node.toString(), node.home().resolve("console.log"), timeline));
+    }
+
+    /** Has each node write its threads' stacks and the classes in its heap to its {@code console.log}. */
     public void dumpThreads() {
         nodes.forEach(node -> node.signal("QUIT"));
     }

@@ -22,7 +22,15 @@ public record Program(boolean isKafka, Path directory) {
     }
 
     List<String> format(Path home, Path config) {
-        return command(home, "kafka.tools.StorageTool", "format", "-t", Cluster.ID, "-c", config.toString());
+        return command(
+                home,
+                "kafka.tools.StorageTool",
+                "format",
+                "-t",
+                Cluster.ID,
+                "-c",
+                config.toString(),
+                "--ignore-formatted");
     }
 
     List<String> start(Path home, Path config) {
@@ -36,7 +44,7 @@ public record Program(boolean isKafka, Path directory) {
                 "GREGOR_HEAP_OPTS",
                 "-Xms256m -Xmx512m -XX:MetaspaceSize=128m",
                 "GREGOR_OPTS",
-                GregorProcess.SHORT_LIVED_JVM + " " + NO_SHARED_FILE);
+                GregorProcess.SHORT_LIVED_JVM + " " + NO_SHARED_FILE + " " + String.join(" ", LiveHeap.JVM_OPTIONS));
     }
 
     private List<String> command(Path home, String kafkaClass, String... arguments) {
@@ -45,6 +53,7 @@ public record Program(boolean isKafka, Path directory) {
 
     private List<String> kafka(String mainClass, String... arguments) {
         List<String> command = new ArrayList<>(KafkaNode.JVM);
+        command.addAll(LiveHeap.JVM_OPTIONS);
         command.addAll(List.of(NO_SHARED_FILE, "-cp", directory + "/*", mainClass));
         command.addAll(List.of(arguments));
         return command;

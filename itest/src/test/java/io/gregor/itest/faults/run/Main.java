@@ -6,12 +6,17 @@ import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Result;
 import io.gregor.itest.faults.Timeline;
 import io.gregor.itest.faults.changes.Changes;
+import io.gregor.itest.faults.changes.Recreation;
+import io.gregor.itest.faults.changes.Tiering;
 import io.gregor.itest.faults.clock.Clocks;
 import io.gregor.itest.faults.disk.Disks;
 import io.gregor.itest.faults.hosts.Hosts;
 import io.gregor.itest.faults.hosts.NetworkFaults;
 import io.gregor.itest.faults.hosts.ProcessFaults;
 import io.gregor.itest.faults.hosts.Program;
+import io.gregor.itest.faults.mistakes.ForgottenThrottle;
+import io.gregor.itest.faults.mistakes.Mistakes;
+import io.gregor.itest.faults.mistakes.SecondDisk;
 import io.gregor.itest.faults.report.Report;
 import io.gregor.itest.faults.work.Clients;
 import java.io.IOException;
@@ -43,7 +48,17 @@ public final class Main {
     }
 
     private static List<Part> parts(int updates) {
-        return List.of(new ProcessFaults(), new NetworkFaults(), new Disks(), new Clocks(), new Changes(updates));
+        return List.of(
+                new ProcessFaults(),
+                new NetworkFaults(),
+                new Disks(),
+                new Clocks(),
+                new Mistakes(),
+                new SecondDisk(),
+                new ForgottenThrottle(),
+                new Changes(updates),
+                new Recreation(),
+                new Tiering());
     }
 
     private static void list(String title, Function<Part, List<Fault>> kinds) {

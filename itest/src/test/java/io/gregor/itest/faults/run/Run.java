@@ -69,6 +69,7 @@ final class Run {
             selection.parts().forEach(part -> check("verify-failed", part::verify));
             workload.finish();
             selection.parts().forEach(part -> check("verify-failed", part::atRest));
+            check("verify-failed", hosts::measureHeaps);
             healing.ifPresent(healed -> compareReplicas());
         });
         check("run-failed", workload::close);
@@ -81,9 +82,12 @@ final class Run {
         Schedule ofChanges = options.updates() > 0
                 ? Schedule.inARow(selection.changes(), hosts.seed())
                 : Schedule.ofChanges(selection.changes(), hosts.seed());
-        CompletableFuture<Void> changes =
-                Background.run(() -> follow(ofChanges, step -> excludeChanges(() -> make(Lane.CHANGE, step))));
-        follow(Schedule.ofFaults(selection.faults(), hosts.seed()), step -> check("not-healed", () -> makeFault(step)));
+        CompletableFuture<Void> changes = Background.run(
+                () -> follow(ofChanges, step -> excludeChanges(() -> make(Lane.CHANGE, step)), () -> {}));
+        follow(
+                Schedule.ofFaults(selection.faults(), hosts.seed()),
+                step -> check("not-healed", () -> makeFault(step)),
+                hosts::checkHeaps);
         check("not-healed", this::awaitHealing);
         check("change-hangs", () -> changes.orTimeout(5, TimeUnit.MINUTES).join());
         if (!timeline.findings().isEmpty()) {
@@ -91,7 +95,7 @@ final class Run {
         }
     }
 
-    private void follow(Schedule schedule, Consumer<Step> maker) {
+    private void follow(Schedule schedule, Consumer<Step> maker, Runnable afterEach) {
         Instant end = begin.plus(options.length());
         while (Instant.now().isBefore(end) && goesOn()) {
             if (schedule.isEmpty()) {
@@ -103,6 +107,7 @@ final class Run {
                     maker.accept(step);
                 }
             }
+            afterEach.run();
         }
     }
 

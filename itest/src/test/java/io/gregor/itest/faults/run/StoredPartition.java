@@ -18,12 +18,13 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 
 /** Immutable. Compares the replicas of a partition on disk, holding one segment of each in memory. */
-record StoredPartition(TopicPartition partition, List<Path> logDirs, long startOffset, long highWatermark) {
+record StoredPartition(
+        TopicPartition partition, List<Path> logDirs, long startOffset, long highWatermark, boolean isTiered) {
     /** Returns the number of batches. Throws if replicas differ, are corrupt, or end below the high watermark. */
     long compare() {
         boolean hasSnapshots = partition.equals(Topic.CLUSTER_METADATA_TOPIC_PARTITION);
         long from = logDirs.stream()
-                .mapToLong(hasSnapshots ? this::deletedUpTo : this::compactedUpTo)
+                .mapToLong(hasSnapshots || isTiered ? this::deletedUpTo : this::compactedUpTo)
                 .reduce(startOffset, Math::max);
         List<Iterator<Batch>> replicas =
                 logDirs.stream().map(logDir -> batches(logDir, from)).toList();
@@ -56,7 +57,7 @@ record StoredPartition(TopicPartition partition, List<Path> logDirs, long startO
                 .orElse(0);
     }
 
-    /** Each node deletes the segments before its snapshot at its own time. */
+    /** Each node deletes the segments before its snapshot, or those in remote storage, at its own time. */
     private long deletedUpTo(Path logDir) {
         return segments(logDir).stream()
                 .mapToLong(segment -> Long.parseLong(segment.getName().replace(".log", "")))

@@ -72,11 +72,23 @@ class StoredPartitionTest {
             Files.move(logDir.resolve("t-0"), logDir.resolve(metadata.toString()));
         }
 
-        assertThat(new StoredPartition(metadata, logDirs, 0, 2).compare()).isEqualTo(1);
+        assertThat(new StoredPartition(metadata, logDirs, 0, 2, false).compare())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void skipsDeletedSegmentsOnlyIfTheTopicIsTiered() throws IOException {
+        List<Path> logDirs = List.of(replica("a", "b"), replica("a", "b"));
+        Files.delete(logDirs.get(0).resolve("t-0/0.log"));
+
+        assertThat(new StoredPartition(new TopicPartition("t", 0), logDirs, 0, 2, true).compare())
+                .isEqualTo(1);
+        assertThatThrownBy(() -> compareTwoOffsets(logDirs.get(0), logDirs.get(1)))
+                .hasMessageContaining("offset=0");
     }
 
     private static long compareTwoOffsets(Path... logDirs) {
-        return new StoredPartition(new TopicPartition("t", 0), List.of(logDirs), 0, 2).compare();
+        return new StoredPartition(new TopicPartition("t", 0), List.of(logDirs), 0, 2, false).compare();
     }
 
     private Path replica(String... values) throws IOException {
