@@ -18,23 +18,28 @@ import io.gregor.itest.faults.mistakes.LogFiles.Batch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
-/** Immutable. Destroys data of one node that other nodes still have. */
+/** Owned by the thread of the faults. Destroys data of one node that other nodes still have. */
 public final class Mistakes implements Part {
     /** No application reads this topic before the end. One that does not check CRCs would take a damaged record. */
     private static final String FLIPPED_TOPIC = "probe";
+
+    /** A broker keeps no second file for damage at the same offset. */
+    private final Set<String> flippedBatches = new HashSet<>();
 
     @Override
     public List<Fault> faults() {
         return List.of(
                 new Fault("folder-deleted", Mistakes::deleteFolder, Needs.FULL_ISRS_AND_NO_CHANGE),
                 new Fault("empty-disk", Mistakes::emptyDisk, Needs.FULL_ISRS_AND_NO_CHANGE),
-                new Fault("flipped-bit", Mistakes::flipBit, Needs.FULL_ISRS_AND_NO_CHANGE));
+                new Fault("flipped-bit", this::flipBit, Needs.FULL_ISRS_AND_NO_CHANGE));
     }
 
     /**
@@ -90,7 +95,7 @@ public final class Mistakes implements Part {
     }
 
     /** The broker runs on, and meets the damage when the operator has it verify the log. */
-    private static Effect flipBit(Testbed testbed, Random random) {
+    private Effect flipBit(Testbed testbed, Random random) {
         Steps steps = Steps.withinAFault();
         List<Node> voters = Victims.all(testbed, random);
         TopicPartition partition = new TopicPartition(FLIPPED_TOPIC, random.nextInt(3));
@@ -101,6 +106,7 @@ public final class Mistakes implements Part {
         LogFiles files = new LogFiles(node.dataDirectory(), partition);
         List<Batch> committed = steps.read("committed batches of " + partition, () -> committed(testbed, files));
         Batch batch = committed.get(random.nextInt(committed.size()));
+        flippedBatches.add(batch.bytes());
         Batch flipped = batch.flipBit(random);
         String detail = "%s, partition=%s offset=%d".formatted(node, partition, batch.offset());
         String said = testbed.isKafka()
@@ -118,13 +124,13 @@ public final class Mistakes implements Part {
         return Effect.done(detail);
     }
 
-    private static List<Batch> committed(Testbed testbed, LogFiles files) {
+    private List<Batch> committed(Testbed testbed, LogFiles files) {
         long highWatermark = Waits.get(testbed.admin()
                         .listOffsets(Map.of(files.partition(), OffsetSpec.latest()))
                         .partitionResult(files.partition()))
                 .offset();
         List<Batch> batches = files.batches().stream()
-                .filter(batch -> batch.offset() < highWatermark)
+                .filter(batch -> batch.offset() < highWatermark && !flippedBatches.contains(batch.bytes()))
                 .toList();
         assertThat(batches).isNotEmpty();
         return batches;
