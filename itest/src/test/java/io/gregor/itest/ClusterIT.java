@@ -3,16 +3,19 @@ package io.gregor.itest;
 import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.RolloutCases;
+import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
 import io.gregor.itest.replication.FailoverCases;
 import io.gregor.itest.replication.FollowerCases;
 import io.gregor.itest.replication.InterBrokerCases;
+import io.gregor.itest.replication.LostLogCases;
 import io.gregor.itest.replication.MembershipCases;
 import io.gregor.itest.replication.MixedClusterCases;
 import io.gregor.itest.replication.ReassignmentCases;
 import io.gregor.itest.replication.ReplicaBeanCases;
 import io.gregor.itest.replication.ReplicaShellCases;
 import io.gregor.itest.replication.TieredReplicaCases;
+import io.gregor.itest.replication.WaitingProduceCases;
 import io.gregor.itest.transactions.TransactionFailoverCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
@@ -38,6 +41,9 @@ class ClusterIT {
     class Membership extends MembershipCases {}
 
     @Nested
+    class LostLog extends LostLogCases {}
+
+    @Nested
     class Reassignment extends ReassignmentCases {}
 
     @Nested
@@ -51,6 +57,12 @@ class ClusterIT {
 
     @Nested
     class ReplicaShell extends ReplicaShellCases {}
+
+    @Nested
+    class Damage extends DamageCases {}
+
+    @Nested
+    class WaitingProduce extends WaitingProduceCases {}
 
     @Nested
     class GroupFailover extends GroupFailoverCases {}

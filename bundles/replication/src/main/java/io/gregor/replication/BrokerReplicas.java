@@ -1,7 +1,10 @@
 package io.gregor.replication;
 
+import io.gregor.replication.internal.status.LossProblems;
 import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.ReplicasState;
 import io.gregor.internal.handover.Slot;
@@ -18,18 +21,23 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
+import io.gregor.internal.replication.LogVerifier;
+import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
+import io.gregor.replication.internal.Healing;
 import io.gregor.replication.internal.ReplicaManager;
 import io.gregor.replication.internal.ReplicasSubscriber;
 import io.gregor.replication.internal.fetcher.RemoteLeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.status.ClusterReplicas;
+import io.gregor.replication.internal.status.ReplicaProblems;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataImage;
@@ -47,7 +55,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
  * The component that runs the {@link ReplicaManager}. Subscribes to metadata on activation, and registers
- * {@link Replicas}, {@link LogDirMoves} and {@link ReplicationView} once the first image is applied. Owned by DS.
+ * {@link Replicas}, {@link LogDirMoves}, {@link LostRecords} and {@link ReplicationView} once the first image is applied. Owned by DS.
  */
 @Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class BrokerReplicas {
@@ -56,8 +64,13 @@ public final class BrokerReplicas {
     private final DeferredRegistration<Replicas> registration;
     private final DeferredRegistration<LogDirMoves> movesRegistration;
     private final DeferredRegistration<ReplicationView> viewRegistration;
+    private final DeferredRegistration<LostRecords> lossRegistration;
     private final ServiceRegistrations services;
     private final MetadataSubscription subscription;
+    private final Healing healing;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable Peers peers;
 
     @Reference(
             target = "(role=broker)",
@@ -101,18 +114,27 @@ public final class BrokerReplicas {
                 selectors::current,
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
-        ClusterReplicas view = new ClusterReplicas(node, clients, replicas.partitions(), replicas.fetchers());
+        ReplicaProblems problems = new ReplicaProblems(node.nodeId(), () -> peers);
+        problems.add(new LossProblems(logs.incomplete(), replicas.lostRecords()));
+        this.healing = new Healing(replicas, logs, metadata::currentImage, clients, problems);
+        ClusterReplicas view = new ClusterReplicas(node, clients, replicas.partitions(), replicas.fetchers(), problems);
         this.viewRegistration = new DeferredRegistration<>(context, Role.BROKER, ReplicationView.class, view);
         this.subscription =
                 new MetadataSubscription(feed, faults, "replication", new ReplicasSubscriber(replicas, view));
         this.movesRegistration = new DeferredRegistration<>(context, Role.BROKER, LogDirMoves.class, replicas.moves());
+        this.lossRegistration =
+                new DeferredRegistration<>(context, Role.BROKER, LostRecords.class, replicas.lostRecords());
         this.services = new ServiceRegistrations(context, Role.BROKER);
         services.add(NodeReconfigurable.class, new FollowerSettings(replicas));
+        services.add(PeerOperation.class, problems, Map.of(PeerOperation.NAME, ReplicaProblems.OPERATION));
+        services.add(LogVerifier.class, healing);
         slot.left().ifPresent(replicas::inherit);
         subscription.start(slot.left().map(ReplicasState::image), () -> {
             registration.publish();
             movesRegistration.publish();
+            lossRegistration.publish();
             viewRegistration.publish();
+            healing.start();
         });
         slot.taken();
     }
@@ -122,9 +144,11 @@ public final class BrokerReplicas {
     public void close() {
         services.close();
         viewRegistration.close();
+        lossRegistration.close();
         movesRegistration.close();
         registration.close();
         subscription.close();
+        healing.close();
         EngineThread.run(replicas::close);
         Optional<MetadataImage> applied = subscription.applied();
         if (applied.isPresent() && Handover.NODE.isNodeRunning()) {
