@@ -1,12 +1,12 @@
 package io.gregor.replication.internal.partition;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.gregor.internal.replication.TicklessTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
