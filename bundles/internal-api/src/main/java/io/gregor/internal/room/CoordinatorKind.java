@@ -31,7 +31,7 @@ public enum CoordinatorKind {
         long recordBytes(short type, ByteBuffer rest, int valueBytes) {
             if (isOffset(type)) {
                 boolean isFirstOfTopic = rest.getInt(rest.limit() - Integer.BYTES) == 0;
-                return OFFSET_BYTES + valueBytes + (isFirstOfTopic ? TOPIC_BYTES + rest.remaining() : 0);
+                return (long) OFFSET_BYTES + valueBytes + (isFirstOfTopic ? TOPIC_BYTES + rest.remaining() : 0);
             }
             return RECORD_BYTES + rest.remaining() + (long) valueBytes * parsedPerByte(type);
         }
@@ -72,7 +72,7 @@ public enum CoordinatorKind {
 
         @Override
         long nameBytes(int length) {
-            return ID_BYTES + length;
+            return (long) ID_BYTES + length;
         }
 
         @Override
