@@ -44,11 +44,7 @@ public final class LossCommands {
         if (words.has("--all") != words.from(0).isEmpty()) {
             throw new UsageException("name partitions, or give --all");
         }
-        LostRecords present = lost;
-        if (present == null) {
-            throw new IllegalArgumentException(
-                    "no replicas: this node has no broker that is ready, run the command on a broker");
-        }
+        LostRecords present = ReplicaCommands.require(lost);
         List<Replica> waiting = present.waiting();
         List<Replica> chosen = words.has("--all")
                 ? waiting

@@ -42,7 +42,7 @@ public final class ReplicaCommands {
     @Descriptor("partitions of the cluster: leader, ISR, and which replica is out of sync, since when and why")
     @Arguments({
         Table.FILTERS,
-        "[--problems]: only what is offline, under-min-isr, under-replicated, damaged or uncleanable"
+        "[--problems]: only what is offline, under-min-isr, under-replicated, incomplete, damaged or uncleanable"
     })
     public Table list(String... typed) {
         ParsedArguments words = LIST.read(typed);

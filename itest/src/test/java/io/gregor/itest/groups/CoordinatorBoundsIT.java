@@ -57,6 +57,7 @@ class CoordinatorBoundsIT {
         shell("felix:update io.gregor.transactions");
         commit("bounds-known");
         initTransactions("bounds-known");
+        node.stop();
         node.restart();
         consume("consumer", "bounds-known");
         initTransactions("bounds-known");

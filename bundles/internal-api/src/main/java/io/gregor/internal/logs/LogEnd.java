@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -24,7 +25,7 @@ public record LogEnd(TopicPartition partition, Path segment, long position, List
      * @return the folder, or why there is none, as {@code key=value} for a log line
      */
     public String setAside() {
-        Path log = segment.toAbsolutePath().getParent();
+        Path log = Objects.requireNonNull(segment.toAbsolutePath().getParent());
         Path stray = log.resolveSibling(UnifiedLog.logStrayDirName(partition));
         try {
             long bytes = Files.size(segment) - position;
@@ -38,7 +39,7 @@ public record LogEnd(TopicPartition partition, Path segment, long position, List
                 Files.createLink(stray.resolve(file.getFileName()), file);
             }
             Utils.flushDir(stray);
-            Utils.flushDir(stray.getParent());
+            Utils.flushDir(log.getParent());
             return "keptIn=" + stray;
         } catch (IOException | UnsupportedOperationException fault) {
             return "notKept=" + fault;

@@ -56,8 +56,8 @@ public final class FullShareWarning {
         }
     }
 
-    /** Clients choose these texts. */
-    private static String shown(@Nullable String text) {
+    /** A text that a client has chosen, shortened and without control characters, for a log line. */
+    public static String shown(@Nullable String text) {
         String whole = String.valueOf(text);
         String start = whole.length() > MAX_NAME_LENGTH ? whole.substring(0, MAX_NAME_LENGTH) + "..." : whole;
         return start.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");

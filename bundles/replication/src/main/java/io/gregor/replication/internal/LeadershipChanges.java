@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -153,7 +152,7 @@ final class LeadershipChanges implements AutoCloseable {
     void admitWaiting(Supplier<MetadataImage> applied) {
         synchronized (lock) {
             if (admission.hasRoomAgain()) {
-                repeat(admission::isWaiting, applied.get());
+                repeat(admission.waiting(), applied.get());
             }
         }
     }
@@ -161,12 +160,12 @@ final class LeadershipChanges implements AutoCloseable {
     /** Lets incomplete replicas take their roles with the records that they have. */
     void acceptLoss(Supplier<List<IncompleteReplicas.Replica>> chosen, String user, Supplier<MetadataImage> applied) {
         synchronized (lock) {
-            repeat(incomplete.accept(chosen.get(), user)::contains, applied.get());
+            repeat(incomplete.accept(chosen.get(), user), applied.get());
         }
     }
 
-    private void repeat(Predicate<TopicPartition> chosen, MetadataImage image) {
-        apply(Repetition.of(partitions.all().stream().filter(one -> chosen.test(one.topicPartition())), image));
+    private void repeat(Set<TopicPartition> chosen, MetadataImage image) {
+        apply(Repetition.of(partitions.all().stream().filter(one -> chosen.contains(one.topicPartition())), image));
     }
 
     /** Called after a broker's registration has changed: a leader may have a new address. */

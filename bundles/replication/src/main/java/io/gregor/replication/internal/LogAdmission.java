@@ -54,6 +54,10 @@ final class LogAdmission {
         return waiting.contains(partition);
     }
 
+    Set<TopicPartition> waiting() {
+        return Set.copyOf(waiting);
+    }
+
     /** Whether a waiting partition would now get its log. */
     boolean hasRoomAgain() {
         return !waiting.isEmpty() && LogRoom.beside(logs).logs() > 0;

@@ -17,11 +17,9 @@ public record Caller(String user, String source, Predicate<String> seesGroup) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
 
-    private static final Predicate<String> ALL = group -> true;
-
     /** A user who sees everything. */
     public Caller(String user, String source) {
-        this(user, source, ALL);
+        this(user, source, group -> true);
     }
 
     /** A user of the socket. */

@@ -1,6 +1,7 @@
 package io.gregor.replication.internal.producer;
 
 import static io.gregor.internal.node.GregorConfigs.PRODUCER_ENTRIES_MAX_CONFIG;
+import static io.gregor.internal.room.FullShareWarning.shown;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.replication.ProducerLimit;
@@ -32,7 +33,6 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
 
     private static final long COUNT_INTERVAL_MS = 1_000;
     private static final long WARNING_INTERVAL_MS = 60_000;
-    private static final int SHOWN_CHARACTERS = 200;
 
     private final LogManager logs;
     private final Time time;
@@ -201,11 +201,6 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
         return "principal=" + shown(principal(client)) + " address=" + address(client) + " clientId="
                 + shown(String.valueOf(client.clientId())) + " has entries=" + own.entries() + " of total=" + total
                 + " limit=" + limit + most;
-    }
-
-    /** A client chooses these texts. */
-    private static String shown(String text) {
-        return text.substring(0, Math.min(text.length(), SHOWN_CHARACTERS)).replaceAll("\\p{Cntrl}", "?");
     }
 
     @Override
