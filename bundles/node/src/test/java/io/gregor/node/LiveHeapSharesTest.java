@@ -3,6 +3,7 @@ package io.gregor.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.room.HeapBounds;
 import io.gregor.internal.room.HeapShare;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.Map;
@@ -24,14 +25,15 @@ class LiveHeapSharesTest {
         String key = HeapShare.GROUPS.key();
         FakeNodeConfig start = FakeNodeConfig.of();
         FakeNodeConfig changed = FakeNodeConfig.of(Map.of(key, "7"));
-        LiveHeapShares shares = new LiveHeapShares(start);
+        HeapBounds shares = new HeapBounds(start.values());
+        LiveHeapShares owner = new LiveHeapShares(shares);
         long derived = shares.maxBytes(HeapShare.GROUPS);
 
-        var prepared = shares.prepare(new ConfigChange(start, changed, Set.of(key), false));
+        var prepared = owner.prepare(new ConfigChange(start, changed, Set.of(key), false));
         assertThat(shares.maxBytes(HeapShare.GROUPS)).isEqualTo(derived).isGreaterThan(7);
         prepared.commit().join();
         assertThat(shares.maxBytes(HeapShare.GROUPS)).isEqualTo(7);
-        shares.prepare(new ConfigChange(changed, start, Set.of(key), false))
+        owner.prepare(new ConfigChange(changed, start, Set.of(key), false))
                 .commit()
                 .join();
 

@@ -83,6 +83,23 @@ class CoordinatorBoundsIT {
         }
     }
 
+    /** They would stop outside any pause, and take the broker's forwarded requests with them. */
+    @Test
+    void theCoordinatorsDoNotStopWithTheBundleThatOwnsTheirBounds() {
+        String services = "felix:inspect capability service io.gregor.groups io.gregor.transactions io.gregor.broker";
+        List<String> before = serviceIds(shell(services));
+
+        shell("felix:update io.gregor.node");
+
+        assertThat(before).isNotEmpty();
+        soon().untilAsserted(() -> shell("config:set " + GROUPS + "=100000000"));
+        assertThat(serviceIds(shell(services))).isEqualTo(before);
+    }
+
+    private static List<String> serviceIds(String inspected) {
+        return inspected.lines().filter(line -> line.contains("service.id")).toList();
+    }
+
     @Test
     void deletedGroupsOfEachTypeGiveTheirRoomBack() throws Exception {
         commit("bounds-first");

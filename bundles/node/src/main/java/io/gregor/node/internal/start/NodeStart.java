@@ -9,6 +9,8 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.room.HeapBounds;
+import io.gregor.internal.room.HeapShares;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
@@ -111,6 +113,10 @@ public final class NodeStart implements Runnable, AutoCloseable {
         NodeIdentity identity = LogDirectories.open(config, settings, WaitingNodes::find);
         register(NodeIdentity.class, identity, Map.of());
 
+        HeapBounds bounds = new HeapBounds(config.values());
+        register(HeapBounds.class, bounds, Map.of());
+        register(HeapShares.class, bounds, Map.of());
+
         NodeMetrics metrics = NodeMetrics.open(config, identity.clusterId(), shutdown);
         undo.push(metrics);
         register(Metrics.class, metrics.registry(), Map.of());
@@ -135,7 +141,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
         explainWith(settings, config);
         left.config().to(config);
         handleFaults(left.exitHooks());
-        Stream.of(NodeFaults.class, NodeConfig.class, NodeIdentity.class)
+        Stream.of(NodeFaults.class, NodeConfig.class, NodeIdentity.class, HeapBounds.class, HeapShares.class)
                 .forEach(
                         type -> undo.push(Objects.requireNonNull(left.services().get(type))::unregister));
         undo.push(new NodeMetrics(left.metrics(), Integer.toString(config.nodeId())));
