@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>engine</artifactId>
-  <description>Apache Kafka's published Java libraries as one bundle, with an activator, adapters for remote storage and Yammer, a corrected ScramDelta, and the types of Yammer reporters.</description>
+  <description>Apache Kafka's published Java libraries as one bundle, with an activator, adapters for remote storage and Yammer, a corrected ScramDelta and LogLoader, and the types of Yammer reporters.</description>
 
   <dependencies>
     <dependency>
@@ -19,6 +19,13 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <!-- Only for the build's LogLoaderPatch. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+      <version>9.9.1</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>at.yawk.lz4</groupId>
@@ -309,6 +316,33 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>log-loader</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-cp</argument>
+                <classpath>
+                  <dependency>org.ow2.asm:asm</dependency>
+                  <dependency>org.ow2.asm:asm-tree</dependency>
+                </classpath>
+                <argument>src/build/LogLoaderPatch.java</argument>
+                <argument>${project.build.directory}/lib/kafka-storage-${kafka.version}.jar</argument>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
