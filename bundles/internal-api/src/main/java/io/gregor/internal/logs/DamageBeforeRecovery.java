@@ -43,7 +43,7 @@ record DamageBeforeRecovery(TopicPartition partition, File folder, long recovery
             if (endsTheLog
                     || !LogFileUtils.offsetIndexFile(folder, baseOffset(segment))
                             .exists()) {
-                firstDamage(segment)
+                cutPosition(segment)
                         .ifPresent(position ->
                                 report(new LogEnd(partition, segment, position, endsTheLog ? later : List.of())));
             }
@@ -54,20 +54,26 @@ record DamageBeforeRecovery(TopicPartition partition, File folder, long recovery
         return LogFileUtils.offsetFromFile(segment.toFile());
     }
 
-    private OptionalInt firstDamage(Path segment) throws IOException {
+    /** Where recovery may cut, if that is below the recovery point. An offset out of order costs the whole segment. */
+    private OptionalInt cutPosition(Path segment) throws IOException {
         int position = 0;
+        long nextOffset = baseOffset(segment);
         try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
             for (RecordBatch batch : records.batches()) {
                 batch.ensureValid();
-                if (batch.nextOffset() >= recoveryPoint) {
-                    return OptionalInt.empty();
+                if (batch.baseOffset() < nextOffset) {
+                    return OptionalInt.of(0);
                 }
+                nextOffset = batch.nextOffset();
                 position += batch.sizeInBytes();
             }
-            return position < records.sizeInBytes() ? OptionalInt.of(position) : OptionalInt.empty();
+            if (position == records.sizeInBytes()) {
+                return OptionalInt.empty();
+            }
         } catch (CorruptRecordException | InvalidRecordException damaged) {
-            return OptionalInt.of(position);
+            LOGGER.debug("damaged batch: file={} position={}", segment, position, damaged);
         }
+        return nextOffset < recoveryPoint ? OptionalInt.of(position) : OptionalInt.empty();
     }
 
     private void report(LogEnd end) {

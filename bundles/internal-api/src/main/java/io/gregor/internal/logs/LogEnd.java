@@ -20,34 +20,39 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  */
 public record LogEnd(TopicPartition partition, Path segment, long position, List<Path> later) {
     /**
-     * Keeps the records in a new {@code -stray} folder beside the log. Copies at most one segment, and links the others.
+     * Keeps the records in a new {@code -stray} folder beside the log. Copies part of one segment, and links the others;
+     * a file system without hard links gets copies of those too.
      *
-     * @return the folder, or why there is none, as {@code key=value} for a log line
+     * @return the folder, or why it lacks records, as {@code key=value} for a log line
      */
     public String setAside() {
         Path log = Objects.requireNonNull(segment.toAbsolutePath().getParent());
         Path stray = log.resolveSibling(UnifiedLog.logStrayDirName(partition));
         try {
-            long bytes = Files.size(segment) - position;
-            // a disk that fills up takes all its partitions offline
-            if (log.toFile().getUsableSpace() < 2 * bytes) {
-                return "notKept=no space for " + bytes + " bytes";
-            }
-            Files.createDirectory(stray);
-            copyFromPosition(stray.resolve(segment.getFileName()));
+            copy(segment, position, stray);
             for (Path file : later) {
-                Files.createLink(stray.resolve(file.getFileName()), file);
+                try {
+                    Files.createLink(stray.resolve(file.getFileName()), file);
+                } catch (IOException | UnsupportedOperationException noLinks) {
+                    copy(file, 0, stray);
+                }
             }
             Utils.flushDir(stray);
             Utils.flushDir(log.getParent());
             return "keptIn=" + stray;
-        } catch (IOException | UnsupportedOperationException fault) {
+        } catch (IOException fault) {
             return "notKept=" + fault;
         }
     }
 
-    private void copyFromPosition(Path target) throws IOException {
-        try (FileChannel from = FileChannel.open(segment);
+    private static void copy(Path file, long position, Path folder) throws IOException {
+        long bytes = Files.size(file) - position;
+        // a disk that fills up takes all its partitions offline
+        if (file.toFile().getUsableSpace() < 2 * bytes) {
+            throw new IOException("no space for " + bytes + " bytes of " + file);
+        }
+        Path target = Files.createDirectories(folder).resolve(file.getFileName());
+        try (FileChannel from = FileChannel.open(file);
                 FileChannel to = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long next = position;
             while (next < from.size()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The segments begin at 0, 1, 2 and 5. The third has three batches. */
 class DamageBeforeRecoveryTest extends LogsFixture {
+    private static final int IN_THE_OFFSET = 7;
     private static final int IN_THE_LENGTH = 8;
     private static final int IN_THE_CHECKSUM = 18;
     private static final int IN_THE_VALUE = 100;
@@ -53,6 +54,27 @@ class DamageBeforeRecoveryTest extends LogsFixture {
 
         assertThat(bytes(folder)).isEqualTo(3L * batchBytes);
         assertThat(strayBytes(1)).isEqualTo(3L * batchBytes);
+    }
+
+    /** No checksum covers the offset of a batch. */
+    @Test
+    void aSegmentThatRecoveryEmptiesForAnOffsetOutOfOrderIsKept() throws Exception {
+        try (LogStore store = start(2, assigned(ORDERS, 1))) {
+            UnifiedLog log = store.manager().getLog(ORDERS.topicPartition()).orElseThrow();
+            for (int i = 0; i < 3; i++) {
+                log.appendAsLeader(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[5000])), 0);
+            }
+        }
+        Path last = LogFileUtils.logFile(folder.toFile(), 5).toPath();
+        byte[] segment = Files.readAllBytes(last);
+        segment[batchBytes + (segment.length - batchBytes) / 3 + IN_THE_OFFSET] ^= 64;
+        Files.write(last, segment);
+        crashWith(StoredLogs.RECOVERY_POINTS, "orders 0 6");
+
+        assertThat(incompleteAtStart(2, assigned(ORDERS, 1))).hasSize(1);
+
+        assertThat(last).isEmptyFile();
+        assertThat(strayBytes(1)).isEqualTo(segment.length);
     }
 
     @Test
