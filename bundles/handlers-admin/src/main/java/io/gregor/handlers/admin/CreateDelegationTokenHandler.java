@@ -10,6 +10,7 @@ import io.gregor.internal.room.FullShareWarning;
 import io.gregor.internal.room.HeapShare;
 import io.gregor.internal.room.HeapShares;
 import io.gregor.internal.security.TokenRequests;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.requests.CreateDelegationTokenRequest;
 import org.apache.kafka.common.requests.CreateDelegationTokenResponse;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.token.delegation.TokenInformation;
 import org.apache.kafka.common.utils.Time;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -29,8 +31,11 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @ServesApi(api_key = 38, api_brief = true)
 public final class CreateDelegationTokenHandler implements RequestHandler {
-    /** A token with its SCRAM credentials. */
+    /** A token with its SCRAM credentials, without its principals. */
     private static final long TOKEN_BYTES = 2000;
+
+    /** A principal without the letters of its name. */
+    private static final long PRINCIPAL_BYTES = 120;
 
     private final Authorization authorization;
     private final Forwarding forwarding;
@@ -85,12 +90,21 @@ public final class CreateDelegationTokenHandler implements RequestHandler {
         if (!areUsers) {
             return Errors.INVALID_PRINCIPAL_TYPE;
         }
-        long usedBytes =
-                TOKEN_BYTES * metadata.image().delegationTokens().tokens().size();
+        long usedBytes = metadata.image().delegationTokens().tokens().values().stream()
+                .mapToLong(token -> bytes(token.tokenInformation()))
+                .sum();
         if (usedBytes >= shares.maxBytes(HeapShare.DELEGATION_TOKENS)) {
             warning.log("a new delegation token is refused", request.context(), null, usedBytes);
             return Errors.POLICY_VIOLATION;
         }
         return Errors.NONE;
+    }
+
+    private static long bytes(TokenInformation token) {
+        return TOKEN_BYTES
+                + Stream.concat(Stream.of(token.owner(), token.tokenRequester()), token.renewers().stream())
+                        .mapToLong(principal ->
+                                PRINCIPAL_BYTES + 2L * principal.getName().length())
+                        .sum();
     }
 }

@@ -9,6 +9,7 @@ import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -19,6 +20,8 @@ import org.apache.kafka.common.message.DescribeDelegationTokenRequestData.Descri
 import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
 import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
 import org.apache.kafka.common.metadata.DelegationTokenRecord;
+import org.apache.kafka.common.metadata.RemoveDelegationTokenRecord;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.CreateDelegationTokenRequest;
@@ -52,7 +55,7 @@ class DelegationTokenHandlersTest {
 
     private final FakeAuthorization rights = new FakeAuthorization();
     private final RecordingForwarding forwarded = new RecordingForwarding();
-    private long maxBytes = 2001;
+    private long maxBytes = 3000;
     private MetadataImage image = MetadataImage.EMPTY;
 
     @ParameterizedTest
@@ -68,14 +71,7 @@ class DelegationTokenHandlersTest {
 
     @Test
     void beyondTheBoundNoTokenIsMadeUntilItIsRaised() {
-        MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
-        for (String id : List.of("one", "two")) {
-            delta.replay(new DelegationTokenRecord()
-                    .setTokenId(id)
-                    .setOwner("User:alice")
-                    .setRequester("User:alice"));
-        }
-        image = delta.apply(MetadataProvenance.EMPTY);
+        replay(token("one"), token("two"));
         FakeRequest refused = known(create(3, null, "User"));
         FakeRequest later = known(create(3, null, "User"));
 
@@ -85,6 +81,45 @@ class DelegationTokenHandlersTest {
 
         assertThat(refused.answer(CreateDelegationTokenResponse.class).error()).isEqualTo(Errors.POLICY_VIOLATION);
         assertThat(forwarded.requests()).containsExactly(later);
+    }
+
+    @Test
+    void aRemovedTokenMakesRoom() {
+        replay(token("one"), token("two"));
+
+        replay(new RemoveDelegationTokenRecord().setTokenId("one"));
+
+        assertThat(hasRoom()).isTrue();
+    }
+
+    @Test
+    void theRenewersOfATokenCount() {
+        replay(token("one").setRenewers(Collections.nCopies(100, "User:bob")));
+
+        assertThat(hasRoom()).isFalse();
+    }
+
+    @Test
+    void aLongNameCounts() {
+        replay(token("one").setOwner("User:" + "n".repeat(3000)));
+
+        assertThat(hasRoom()).isFalse();
+    }
+
+    private boolean hasRoom() {
+        FakeRequest request = known(create(3, null, "User"));
+        creator(rights).handle(request);
+        return forwarded.requests().contains(request);
+    }
+
+    private static DelegationTokenRecord token(String id) {
+        return new DelegationTokenRecord().setTokenId(id).setOwner("User:alice").setRequester("User:alice");
+    }
+
+    private void replay(ApiMessage... records) {
+        MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
+        List.of(records).forEach(delta::replay);
+        image = delta.apply(MetadataProvenance.EMPTY);
     }
 
     private CreateDelegationTokenHandler creator(FakeAuthorization authorization) {
