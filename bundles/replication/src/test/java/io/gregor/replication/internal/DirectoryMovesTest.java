@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -169,23 +170,59 @@ class DirectoryMovesTest {
 
     @Test
     void aMoveThatCompletesDuringALeaderChangeDoesNotStartAgain() throws Exception {
+        completeAMoveDuring(() -> broker.apply(change(ALONE).setLeader(1)));
+
+        assertHasMovedTo(to);
+    }
+
+    @Test
+    void aMoveThatCompletesWhileItIsAskedForAgainDoesNotStartAgain() throws Exception {
+        completeAMoveDuring(() -> alter(HERE, to));
+
+        assertHasMovedTo(to);
+    }
+
+    @Test
+    void aMoveThatCompletesWhileItIsTakenBackGoesBack() throws Exception {
+        completeAMoveDuring(() -> alter(HERE, from));
+
+        await().until(() -> {
+            confirmAll();
+            return state().isEmpty();
+        });
+        assertHasMovedTo(from);
+    }
+
+    @Test
+    void aMoveThatCompletesWhileItsTopicIsDeletedLeavesNoLog() throws Exception {
+        completeAMoveDuring(() -> broker.apply(noTopic(ALONE)));
+
+        assertThat(broker.replicas.moves().moves()).isEmpty();
+        assertThat(Stream.of(from, to).flatMap(directory -> Stream.of(new File(directory).list())))
+                .filteredOn(name -> name.startsWith("alone-0"))
+                .allMatch(name -> name.endsWith("-delete"));
+    }
+
+    /** The work waits for the lock of the moves until the move has swapped the logs. */
+    private void completeAMoveDuring(Runnable work) throws InterruptedException {
         alter(HERE, to);
         await().until(() -> state().equals("ASSIGNING"));
-        Thread leaderChange = new Thread(() -> broker.apply(change(ALONE).setLeader(1)));
-
+        Thread other = new Thread(work);
         whileMovesAreLocked(() -> {
-            leaderChange.start();
-            await().until(() -> leaderChange.getState() == Thread.State.BLOCKED);
+            other.start();
+            await().until(() -> other.getState() == Thread.State.BLOCKED);
             await().until(() -> {
                 confirmAll();
                 return state().isEmpty();
             });
         });
-        leaderChange.join();
+        other.join();
+    }
 
+    private void assertHasMovedTo(String directory) {
         assertThat(broker.replicas.moves().moves()).isEmpty();
         assertThat(broker.partition(ALONE).futureLog()).isNull();
-        assertThat(place()).isEqualTo(to);
+        assertThat(place()).isEqualTo(directory);
         assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b");
     }
 

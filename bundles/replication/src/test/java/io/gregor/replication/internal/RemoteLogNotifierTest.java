@@ -114,6 +114,7 @@ class RemoteLogNotifierTest {
         broker.apply(tiered(OTHER));
 
         await().untilAsserted(() -> assertThat(broker.remote().metadata.notifications)
+                .startsWith("leads t-0")
                 .containsExactlyInAnyOrder("leads t-0", "stops t-0", "leads other-0"));
     }
 
