@@ -94,7 +94,7 @@ record MetadataFiles(Path folder) {
         }
     }
 
-    /** The end of a segment's batches before the first damaged one. */
+    /** The end of a segment's batches before the first damaged one. For a wrong offset, recovery may empty the segment. */
     private record ValidPart(long endOffset, boolean isAll) {}
 
     private static ValidPart validPart(Path segment) throws IOException {
@@ -104,6 +104,9 @@ record MetadataFiles(Path folder) {
             long validBytes = 0;
             for (RecordBatch batch : MemoryRecords.readableRecords(content).batches()) {
                 batch.ensureValid();
+                if (batch.baseOffset() != end) {
+                    return new ValidPart(offset(segment), false);
+                }
                 end = batch.nextOffset();
                 validBytes += batch.sizeInBytes();
             }

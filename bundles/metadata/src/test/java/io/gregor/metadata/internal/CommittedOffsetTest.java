@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.apache.kafka.common.record.internal.Records;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommittedOffsetTest {
     @TempDir
@@ -103,6 +107,24 @@ class CommittedOffsetTest {
         Files.delete(file);
         own.open("controller");
         assertThat(own.log().endOffset().offset()).isEqualTo(9);
+    }
+
+    /** No checksum covers a batch's offset, and recovery empties a segment whose offsets are out of order. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlyControllerDoesNotEmptyASegmentForAWrongOffset(boolean isInACommittedBatch) throws IOException {
+        save(own.epoch(1, 99).commit());
+        long committedBytes = Files.size(segment);
+        own.epoch(2, 99).close();
+        byte[] bytes = Files.readAllBytes(segment);
+        ByteBuffer batches = ByteBuffer.wrap(bytes);
+        int firstBatchBytes = Records.LOG_OVERHEAD + batches.getInt(Records.SIZE_OFFSET);
+        int position = isInACommittedBatch ? firstBatchBytes : (int) committedBytes;
+        batches.putLong(position, batches.getLong(position) ^ 1024);
+        Files.write(segment, bytes);
+
+        assertThatThrownBy(() -> own.open("controller")).hasMessageContainingAll("file=" + segment, "offset=100 was");
+        assertThat(segment).hasBinaryContent(bytes);
     }
 
     @Test
