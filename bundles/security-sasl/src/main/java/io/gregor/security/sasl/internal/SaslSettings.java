@@ -15,6 +15,8 @@ import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramSaslServerProvider;
 import org.jspecify.annotations.Nullable;
 
 /** The SASL settings of one listener. Error messages name the full key and never contain a secret. Immutable. */
@@ -97,8 +99,12 @@ final class SaslSettings {
         return found instanceof Long limitMs ? limitMs : null;
     }
 
-    /** Checks that a SASL provider offers the mechanism. Its login module must be loaded first. */
+    /** Checks that a SASL provider offers the mechanism. Its login module must be loaded first, unless it is SCRAM. */
     void checkOffered(String mechanism) {
+        if (ScramMechanism.isScram(mechanism)) {
+            // The users are in the metadata, so a KafkaServer section that has only other modules is enough.
+            ScramSaslServerProvider.initialize();
+        }
         TreeSet<String> offered = new TreeSet<>();
         for (SaslServerFactory factory : Collections.list(Sasl.getSaslServerFactories())) {
             Collections.addAll(offered, factory.getMechanismNames(all()));

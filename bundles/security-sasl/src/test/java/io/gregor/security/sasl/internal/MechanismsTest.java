@@ -5,6 +5,7 @@ import static io.gregor.security.sasl.internal.TestListener.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +14,7 @@ import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.apache.kafka.common.security.scram.internals.ScramSaslServerProvider;
 import org.junit.jupiter.api.Test;
 
 class MechanismsTest {
@@ -62,6 +64,20 @@ class MechanismsTest {
                         new Password(MODULES + "plain.PlainLoginModule required;")))
                 .hasMessageContaining("no SASL provider offers PLAN")
                 .hasMessageContaining("PLAIN");
+    }
+
+    @Test
+    void scramIsOfferedWithoutItsLoginModule() {
+        ScramSaslServerProvider.initialize();
+        Security.removeProvider(Security.getProviders("SaslServerFactory.SCRAM-SHA-512")[0].getName());
+        Map<String, Object> settings = settings(
+                List.of("SCRAM-SHA-512"),
+                "scram-sha-512.sasl.jaas.config",
+                new Password(MODULES + "plain.PlainLoginModule required;"));
+
+        TestListener.mechanisms(settings).close();
+
+        assertThat(Security.getProviders("SaslServerFactory.SCRAM-SHA-512")).hasSize(1);
     }
 
     @Test
