@@ -62,7 +62,19 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- what a plugin of remote storage is compiled with -->
+    <!-- what plugins with an assignor or with remote storage are compiled with -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-group-coordinator-api</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-storage-api</artifactId>

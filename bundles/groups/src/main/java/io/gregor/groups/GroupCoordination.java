@@ -95,9 +95,9 @@ public final class GroupCoordination {
             @Reference(target = "(role=broker)") Authorization authorization) {
         Optional<GroupCoordinatorState> left = slot.left();
         Optional<Parts> before = left.map(GroupCoordinatorState::parts);
+        GroupCoordinatorConfig live = config.assignors().with(settings.values());
         this.configs = left.map(GroupCoordinatorState::configs)
-                .orElseGet(() -> new GroupConfigManager(
-                        new GroupCoordinatorConfig(settings.values()), new ShareGroupConfig(config.values())));
+                .orElseGet(() -> new GroupConfigManager(live, new ShareGroupConfig(config.values())));
         this.endOffsets = EngineThread.call(() -> PartitionMetadataClients.of(clients, timer));
         this.parts = new Parts(
                 Relay.of(Persister.class, calls.watch(Persister.class, persister), before.map(Parts::persister)),
@@ -108,7 +108,7 @@ public final class GroupCoordination {
         this.ledger =
                 left.map(GroupCoordinatorState::ledger).orElseGet(() -> new CoordinatorLedger(CoordinatorKind.GROUPS));
         this.running = left.map(GroupCoordinatorState::running)
-                .orElseGet(() -> EngineThread.call(() -> coordinators.groups(configs, parts, ledger)));
+                .orElseGet(() -> EngineThread.call(() -> coordinators.groups(live, configs, parts, ledger)));
         GroupCoordinator coordinator = running.coordinator();
         this.room = new CoordinatorRoom(ledger, shares, coordinator::partitionFor, Time.SYSTEM);
         room.measure(metrics, GroupCoordinatorMetrics.METRICS_GROUP);

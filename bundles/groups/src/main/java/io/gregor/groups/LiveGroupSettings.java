@@ -7,6 +7,7 @@ import io.gregor.internal.config.LiveValues;
 import io.gregor.internal.handover.GroupSettingsState;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
+import io.gregor.internal.node.Assignors;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
 import java.util.Optional;
@@ -35,12 +36,14 @@ public final class LiveGroupSettings implements NodeReconfigurable {
     private final Slot<GroupSettingsState> slot = Handover.NODE.slot(GroupSettingsState.class);
     private final Optional<GroupSettingsState> left = slot.left();
     private final LiveValues values;
+    private final Assignors assignors;
     private volatile NodeConfig current;
 
     /** Starts with the node's startup configuration. */
     @Activate
     public LiveGroupSettings(@Reference NodeConfig start) {
         values = left.map(GroupSettingsState::values).orElseGet(() -> new LiveValues(start.values()));
+        assignors = start.assignors();
         current = left.map(GroupSettingsState::config).orElse(start);
         slot.taken();
     }
@@ -69,7 +72,7 @@ public final class LiveGroupSettings implements NodeReconfigurable {
     @Override
     public PreparedChange prepare(ConfigChange change) {
         try {
-            new GroupCoordinatorConfig(change.after().values());
+            assignors.with(change.after().values());
             new ShareCoordinatorConfig(change.after().values());
         } catch (IllegalArgumentException e) {
             throw new ConfigException(e.getMessage());

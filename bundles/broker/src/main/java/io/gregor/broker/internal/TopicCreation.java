@@ -2,10 +2,12 @@ package io.gregor.broker.internal;
 
 import io.gregor.internal.broker.AutoTopicCreation;
 import io.gregor.internal.broker.StreamsTopicCreation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -51,13 +53,22 @@ public final class TopicCreation implements AutoTopicCreation, StreamsTopicCreat
         ShareCoordinatorConfig shares = new ShareCoordinatorConfig(config);
         return new TopicCreation(
                 new DefaultAutoTopicCreationManager(
-                        config,
+                        withoutAssignors(config),
                         groupTopic,
                         () -> transactionTopic(transactions),
                         () -> shareTopic(shares),
                         creator,
                         time),
                 time);
+    }
+
+    /** To read the size of the offsets topic, Kafka's class instantiates the assignors, and would not find a plugin's. */
+    private static AbstractKafkaConfig withoutAssignors(AbstractKafkaConfig config) {
+        Map<String, Object> given = new HashMap<>(config.values());
+        given.keySet().retainAll(config.originals().keySet());
+        given.keySet().removeIf(key -> key.endsWith(".assignors"));
+        Map<String, String> noProviders = Map.of(AbstractConfig.CONFIG_PROVIDERS_CONFIG, "");
+        return new AbstractKafkaConfig(AbstractKafkaConfig.CONFIG_DEF, given, noProviders, false) {};
     }
 
     @Override

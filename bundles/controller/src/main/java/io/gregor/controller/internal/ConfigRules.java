@@ -11,7 +11,6 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.controller.ConfigurationValidator;
 import org.apache.kafka.coordinator.group.GroupConfig;
-import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 import org.apache.kafka.server.log.remote.storage.RemoteLogManagerConfig;
 import org.apache.kafka.server.metrics.ClientMetricsConfigs;
@@ -58,7 +57,7 @@ public final class ConfigRules implements ConfigurationValidator {
                 requireGroupName(resource.name());
                 GroupConfig.validate(
                         withoutNulls(newConfigs, "group"),
-                        new GroupCoordinatorConfig(config.values()),
+                        config.assignors().with(config.values()),
                         new ShareGroupConfig(config.values()));
             }
             default -> throw unknownType(resource);

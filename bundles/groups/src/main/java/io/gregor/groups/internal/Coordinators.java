@@ -38,10 +38,12 @@ import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Replicas replicas) {
     /** Builds the group coordinator, which serves all group types. */
     public RunningCoordinator<GroupCoordinatorService> groups(
-            GroupConfigManager configs, GroupCoordinatorState.Parts parts, CoordinatorLedger ledger) {
+            GroupCoordinatorConfig config,
+            GroupConfigManager configs,
+            GroupCoordinatorState.Parts parts,
+            CoordinatorLedger ledger) {
         CoordinatorWriter writer =
                 new ReplicaWriter(replicas, parts.verification().proxy());
-        GroupCoordinatorConfig config = new GroupCoordinatorConfig(live);
         var loader = CoordinatorLogLoader.of(
                 writer.link(), new GroupCoordinatorRecordSerde(), config.offsetsLoadBufferSize());
         GroupCoordinatorService coordinator = new GroupCoordinatorService.Builder(nodeId, config)

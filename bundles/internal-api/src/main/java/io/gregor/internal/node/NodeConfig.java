@@ -23,6 +23,11 @@ public interface NodeConfig {
     /** The parsed values of all keys that Kafka defines. Kafka's {@code new X(AbstractConfig)} views accept it. */
     AbstractKafkaConfig values();
 
+    /** The assignors. The service has instantiated them already; any other object does so on the calling thread. */
+    default Assignors assignors() {
+        return new Assignors(values());
+    }
+
     /** Whether a config provider supplied this key's value. Such a value may be a secret and must not be shown. */
     default boolean isProvided(String key) {
         return false;

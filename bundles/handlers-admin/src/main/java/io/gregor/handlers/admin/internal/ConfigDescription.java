@@ -15,7 +15,6 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.coordinator.group.GroupConfig;
-import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.ConfigHelperUtils;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
@@ -134,8 +133,8 @@ public final class ConfigDescription {
         }
         Properties overrides = metadata.get().groupConfig(resource.resourceName());
         AbstractKafkaConfig defaults = entries.settings().values();
-        GroupConfig values =
-                GroupConfig.fromProps(defaults.extractGroupConfigMap(new GroupCoordinatorConfig(defaults)), overrides);
+        GroupConfig values = GroupConfig.fromProps(
+                defaults.extractGroupConfigMap(node.start().assignors().with(defaults)), overrides);
         return all(resource, values, (name, value) -> entries.group(values, overrides, name, value));
     }
 

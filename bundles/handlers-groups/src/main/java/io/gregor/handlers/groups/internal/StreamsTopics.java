@@ -40,7 +40,8 @@ public final class StreamsTopics {
         this.creation = creation;
         this.authorization = authorization;
         this.configs = configs;
-        this.heartbeatIntervalMs = new GroupCoordinatorConfig(config.values()).streamsGroupHeartbeatIntervalMs();
+        this.heartbeatIntervalMs =
+                config.values().getInt(GroupCoordinatorConfig.STREAMS_GROUP_HEARTBEAT_INTERVAL_MS_CONFIG);
     }
 
     /** Starts creating the missing topics, and returns the response with any errors added to its status. */

@@ -10,7 +10,6 @@ import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
-import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 import org.apache.kafka.coordinator.share.ShareCoordinatorConfig;
 import org.apache.kafka.server.metrics.MetricConfigs;
@@ -58,7 +57,7 @@ final class ComponentRules {
                 throw settings.refusal(key, "", "must be 0 (none), 1 (gzip), 2 (snappy), 3 (lz4) or 4 (zstd)");
             }
         }
-        parsedBy(GroupCoordinatorConfig::new);
+        parsedBy(NodeKafkaConfig::assignors);
         parsedBy(ShareGroupConfig::new);
         parsedBy(ShareCoordinatorConfig::new);
     }

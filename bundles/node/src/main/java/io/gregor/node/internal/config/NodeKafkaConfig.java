@@ -1,5 +1,6 @@
 package io.gregor.node.internal.config;
 
+import io.gregor.internal.node.Assignors;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.pem.PemSslEngineFactory;
 import java.util.EnumSet;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.raft.KRaftConfigs;
 import org.apache.kafka.raft.MetadataLogConfig;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,8 @@ public final class NodeKafkaConfig extends AbstractKafkaConfig {
 
     /** Variables are resolved already. Kafka must not search the resolved values for more. */
     private static final Map<String, String> NO_PROVIDERS = Map.of(CONFIG_PROVIDERS_CONFIG, "");
+
+    private @Nullable Assignors assignors;
 
     /** Parses the properties. Throws a ConfigException for an invalid value. */
     NodeKafkaConfig(Map<String, String> properties) {
@@ -53,6 +57,14 @@ public final class NodeKafkaConfig extends AbstractKafkaConfig {
             values.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, PemSslEngineFactory.class);
         }
         return values;
+    }
+
+    /** The first call instantiates them, with the context class loader. */
+    synchronized Assignors assignors() {
+        if (assignors == null) {
+            assignors = new Assignors(this);
+        }
+        return assignors;
     }
 
     /** Returns {@code process.roles}, which the definition has validated. */

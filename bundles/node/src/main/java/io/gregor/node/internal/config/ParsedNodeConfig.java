@@ -1,5 +1,6 @@
 package io.gregor.node.internal.config;
 
+import io.gregor.internal.node.Assignors;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import java.nio.file.Path;
@@ -38,6 +39,11 @@ record ParsedNodeConfig(
     @Override
     public AbstractKafkaConfig values() {
         return parsed;
+    }
+
+    @Override
+    public Assignors assignors() {
+        return parsed.assignors();
     }
 
     @Override

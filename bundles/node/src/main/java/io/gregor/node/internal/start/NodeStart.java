@@ -138,6 +138,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
         Settings settings = Settings.of(left.settings());
         shutdown.hide(settings.secrets());
         NodeConfig config = EngineThread.call(classes.loader(), () -> ConfigParser.readAgain(settings, home()));
+        EngineThread.run(classes.loader(), config::assignors);
         explainWith(settings, config);
         left.config().to(config);
         handleFaults(left.exitHooks());
