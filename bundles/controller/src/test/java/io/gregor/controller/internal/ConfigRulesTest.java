@@ -3,6 +3,7 @@ package io.gregor.controller.internal;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.internal.node.Assignors;
 import io.gregor.internal.node.NodeConfig;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
@@ -28,7 +29,8 @@ class ConfigRulesTest {
             (NodeConfig) Proxy.newProxyInstance(
                     NodeConfig.class.getClassLoader(),
                     new Class<?>[] {NodeConfig.class},
-                    (proxy, method, arguments) -> VALUES),
+                    (proxy, method, arguments) ->
+                            method.getName().equals("assignors") ? new Assignors(VALUES) : VALUES),
             () -> defaults);
 
     @Test
