@@ -98,10 +98,12 @@ class FutureLogTest extends ReplicaManagerFixture {
     }
 
     @Test
-    void copiesAgainWhatAPowerFailureHasTakenFromARolledSegment() throws IOException {
+    void copiesAgainWhatAPowerFailureHasTakenFromARolledSegment() throws Exception {
         beginMove(FOLLOWED);
         replicate(3, "abc");
         futureLog.appendAsFollower(batch(0, 3, (byte) 'a'), EPOCH);
+        // The roll would flush in the background, and no power failure takes what is flushed.
+        partition.broker().logs().scheduler().shutdown();
         futureLog.roll(Optional.of(2L));
         futureLog.appendAsFollower(batch(2, 3, (byte) 'c'), EPOCH);
 
