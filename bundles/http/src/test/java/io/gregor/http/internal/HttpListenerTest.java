@@ -2,11 +2,13 @@ package io.gregor.http.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.gregor.internal.node.Readiness;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +137,11 @@ class HttpListenerTest {
             }
         });
 
-        send(request("/stream"));
+        // The limit also ends a request whose head a busy machine is slow to read, and the handler never sees that one.
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreException(SocketException.class)
+                .pollInSameThread()
+                .until(() -> send(request("/stream")).getInputStream().read() == 'H');
 
         assertThat(isInterrupted.get(1, TimeUnit.MINUTES))
                 .as("an interrupt would close the files that the handler uses next")
