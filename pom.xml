@@ -82,9 +82,9 @@
     <osgi.log.version>1.5.0</osgi.log.version>
     <osgi.function.version>1.2.0</osgi.function.version>
     <osgi.promise.version>1.3.0</osgi.promise.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>3.30.17</jline.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.37</logback.version>
 
     <!-- what the two APIs are compared with: jars in build/baseline, put there by build/baseline/renew -->
     <api.baseline>0.1.0-7ba1a14a</api.baseline>

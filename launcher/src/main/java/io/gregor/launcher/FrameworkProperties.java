@@ -69,7 +69,7 @@ final class FrameworkProperties {
      */
     private static List<String> classPathPackages() {
         List<String> packages = new ArrayList<>(
-                List.of("org.osgi.service.log;version=\"1.5.0\"", "ch.qos.logback.classic;version=\"1.5.18\""));
+                List.of("org.osgi.service.log;version=\"1.5.0\"", "ch.qos.logback.classic;version=\"1.5.37\""));
         for (String version : List.of("1.7.36", "2.0.17")) {
             for (String name : List.of("org.slf4j", "org.slf4j.event", "org.slf4j.helpers", "org.slf4j.spi")) {
                 packages.add(name + ";version=\"" + version + "\"");
