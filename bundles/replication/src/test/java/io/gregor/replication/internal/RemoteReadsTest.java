@@ -200,17 +200,17 @@ class RemoteReadsTest {
     @Test
     void aSearchByTimestampEndsWithItsTask() throws Exception {
         start(Map.of());
-        CompletableFuture<Long> found = new CompletableFuture<>();
+        CompletableFuture<ListOffsetsPartitionResponse> found = new CompletableFuture<>();
         broker.replicas.findOffsets(
                 List.of(new OffsetQuery(ONE.topicPartition(), TestRecords.START_MS, -1)),
                 FetchIsolation.HIGH_WATERMARK,
                 true,
                 (short) 10,
                 0,
-                topics -> found.complete(
-                        topics.iterator().next().partitions().get(0).offset()));
+                topics -> found.complete(topics.iterator().next().partitions().get(0)));
 
-        assertThat(found.join()).isZero();
+        assertThat(Errors.forCode(found.join().errorCode())).isEqualTo(Errors.NONE);
+        assertThat(found.join().offset()).isZero();
     }
 
     @Test

@@ -58,6 +58,6 @@ public final class RemoteOffsetLookup {
         found.keySet().forEach(partition -> keys.add(new TopicPartitionOperationKey(partition)));
         long waitMs = timeoutMs > 0 ? timeoutMs : remote.listOffsetsTimeoutMs();
         purgatory.tryCompleteElseWatch(
-                new DelayedRemoteListOffsets(waitMs, version, found, partitions::require, done), keys);
+                new DelayedOffsetSearches(waitMs, version, found, partitions::require, done), keys);
     }
 }
