@@ -127,13 +127,23 @@ class BadFramesCloseOnlyTheirConnectionIT {
         }
     }
 
-    @Test
-    void namesAForeignProtocolInTheLogWithoutAStackTrace() throws IOException {
+    static Stream<Arguments> named() {
+        return Stream.of(
+                Arguments.of("it speaks HTTP, not the Kafka protocol", "GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII)),
+                Arguments.of("switch the PROXY protocol off", "PROXY TCP4 127.0.0.1 ".getBytes(US_ASCII)),
+                Arguments.of("above socket.request.max.bytes=" + LIMIT_BYTES, length(LIMIT_BYTES + 1)),
+                Arguments.of("which is no Kafka request", length(-1)));
+    }
+
+    /** The whole log is searched, since an earlier connection with the same cause may have had the line. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("named")
+    void namesEachCauseInTheLogWithoutAStackTrace(String cause, byte[] bytes) throws IOException {
         try (RawClient stranger = RawClient.connect(node.port())) {
-            stranger.sendBytes("GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
+            stranger.sendBytes(bytes);
             assertThat(stranger.isClosedByPeer()).isTrue();
         }
-        await().untilAsserted(() -> assertThat(node.logText()).contains("not the Kafka protocol"));
+        await().untilAsserted(() -> assertThat(node.wholeLog("server.log")).contains(cause));
         assertThat(node.logText()).doesNotContain("\tat ");
     }
 

@@ -1,5 +1,6 @@
 package io.gregor.security.sasl.internal;
 
+import io.gregor.internal.security.ForeignProtocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,8 +38,10 @@ final class SaslFrameReader {
             }
             int bodyBytes = frame.getInt(0);
             if (bodyBytes < 0 || bodyBytes > maxBytes) {
-                throw new SaslAuthenticationException("frame before authentication refused: sizeBytes=" + bodyBytes
-                        + " limitBytes=" + maxBytes + " (sasl.server.max.receive.size)");
+                throw new SaslAuthenticationException(ForeignProtocol.of(bodyBytes)
+                        .map(ForeignProtocol::explanation)
+                        .orElse("frame before authentication refused: sizeBytes=" + bodyBytes + " limitBytes="
+                                + maxBytes + " (sasl.server.max.receive.size)"));
             }
             frameBytes = LENGTH_BYTES + bodyBytes;
         }

@@ -1,5 +1,6 @@
 package io.gregor.security.sasl.internal;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,6 +29,13 @@ class SaslFrameReaderTest {
 
         assertThatThrownBy(() -> new SaslFrameReader(Integer.MAX_VALUE).read(client.layer()))
                 .isInstanceOf(SaslAuthenticationException.class);
+    }
+
+    @Test
+    void namesAProxyHeaderInsteadOfTheLimit() {
+        client.arrive("PROXY TCP4".getBytes(US_ASCII));
+
+        assertThatThrownBy(() -> frames.read(client.layer())).hasMessageContaining("switch the PROXY protocol off");
     }
 
     @Test

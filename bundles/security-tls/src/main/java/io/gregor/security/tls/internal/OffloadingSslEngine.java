@@ -1,6 +1,7 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.SecuredConnection;
+import io.gregor.internal.security.ForeignProtocol;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -77,12 +78,24 @@ final class OffloadingSslEngine extends SSLEngine {
 
     @Override
     public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer target) throws SSLException {
-        return isTaskRunning ? NOTHING_DONE : received(engine.unwrap(source, target));
+        try {
+            return isTaskRunning ? NOTHING_DONE : received(engine.unwrap(source, target));
+        } catch (SSLException refused) {
+            throw explained(refused, source);
+        }
     }
 
     @Override
     public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
         return isTaskRunning ? NOTHING_DONE : received(engine.unwrap(source, targets, offset, length));
+    }
+
+    /** Keeps the engine's words, by which Kafka's transport layer knows a client that does not speak TLS. */
+    private static SSLException explained(SSLException refused, ByteBuffer unread) {
+        return ForeignProtocol.of(unread.remaining() < Integer.BYTES ? 0 : unread.getInt(unread.position()))
+                .filter(protocol -> protocol != ForeignProtocol.TLS)
+                .map(protocol -> new SSLException(refused.getMessage() + " " + protocol.explanation(), refused))
+                .orElse(refused);
     }
 
     private SSLEngineResult noted(SSLEngineResult result) {

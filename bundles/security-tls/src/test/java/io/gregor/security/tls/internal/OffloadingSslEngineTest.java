@@ -1,5 +1,6 @@
 package io.gregor.security.tls.internal;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +19,8 @@ import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OffloadingSslEngineTest {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -50,6 +53,15 @@ class OffloadingSslEngineTest {
                 .read(0);
         client = stores.engines().createClientSslEngine("localhost", 1, "");
         server = new OffloadingSslEngine(stores.engines().createServerSslEngine("127.0.0.1", 1), connection);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PROXY TCP4 127.0.0.1 127.0.0.1 50000 9092\r\n", "\r\n\r\n\0\r\nQUIT\n!"})
+    void namesAProxyHeaderAndKeepsTheWordsThatKafkaLooksFor(String header) throws SSLException {
+        server.beginHandshake();
+
+        assertThatThrownBy(() -> server.unwrap(ByteBuffer.wrap(header.getBytes(US_ASCII)), read))
+                .hasMessageContainingAll("nrecognized SSL message", "switch the PROXY protocol off");
     }
 
     @Test

@@ -259,19 +259,12 @@ final class ChannelReader {
     }
 
     private void closeInvalidFrame(ClientConnection connection) {
-        FrameReader frames = connection.frames();
-        if (frames.isFirst()) {
-            ForeignProtocol.of(frames.length()).ifPresent(protocol -> transport
-                    .foreignProtocolLog()
-                    .note(
-                            "it speaks " + protocol + ", not the Kafka protocol",
-                            connection.listener().value(),
-                            connection.clientAddress().getHostAddress()));
-        }
+        int limitBytes = transport.settings().sockets().maxRequestBytes();
+        transport.refusedFrames().note(connection, limitBytes);
         LOGGER.debug(
                 "frame refused: sizeBytes={} limitBytes={} connection={}",
-                frames.length(),
-                transport.settings().sockets().maxRequestBytes(),
+                connection.frames().length(),
+                limitBytes,
                 connection);
         connections.close(connection);
     }

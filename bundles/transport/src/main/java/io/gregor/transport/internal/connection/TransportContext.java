@@ -40,7 +40,7 @@ public final class TransportContext {
     private final DisconnectListeners disconnectListeners = new DisconnectListeners();
     private final SecurityBundles securityBundles = new SecurityBundles();
     private final FrameBuffers frameBuffers = new FrameBuffers();
-    private final RateLimitedLog foreignProtocolLog;
+    private final RefusedFrames refusedFrames;
     private final RateLimitedLog failures;
     private final ExcessConnections excess;
     private final InlineWatchdog watchdog;
@@ -80,7 +80,7 @@ public final class TransportContext {
         this.settings = TransportSettings.of(config.values());
         this.protection = Protection.of(role, config.values(), metrics, time, scope);
         this.metrics = new NetworkMetrics(metrics, time, scope, processors, protection.memory());
-        this.foreignProtocolLog = new RateLimitedLog(time);
+        this.refusedFrames = new RefusedFrames(time);
         this.failures = new RateLimitedLog(time);
         this.excess = new ExcessConnections(protection.quotas(), processors::connections);
         this.watchdog = new InlineWatchdog("gregor-inline-watch-" + role.property(), this.faults);
@@ -172,9 +172,8 @@ public final class TransportContext {
         return faults;
     }
 
-    /** Logs clients that do not speak the Kafka protocol. */
-    RateLimitedLog foreignProtocolLog() {
-        return foreignProtocolLog;
+    RefusedFrames refusedFrames() {
+        return refusedFrames;
     }
 
     /** Logs failed authentications. */
