@@ -62,7 +62,15 @@ record LogOutput(boolean isJson, boolean isConsoleOnly) {
         replaced.keySet().forEach(FileAppender::stop);
     }
 
-    private static List<Appender<ILoggingEvent>> appenders(Logger logger) {
+    /** The appenders of all loggers, each once. */
+    static List<Appender<ILoggingEvent>> appenders(LoggerContext context) {
+        return context.getLoggerList().stream()
+                .flatMap(logger -> appenders(logger).stream())
+                .distinct()
+                .toList();
+    }
+
+    static List<Appender<ILoggingEvent>> appenders(Logger logger) {
         List<Appender<ILoggingEvent>> appenders = new ArrayList<>();
         logger.iteratorForAppenders().forEachRemaining(appenders::add);
         return appenders;

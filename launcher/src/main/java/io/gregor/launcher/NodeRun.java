@@ -72,12 +72,12 @@ final class NodeRun {
     }
 
     /** Registers the service, unless the node has stopped. */
-    void offer(LogbackReload logging) {
+    void offer(LogbackFile logging) {
         BundleContext context = framework.getBundleContext();
         try {
             if (context != null) {
                 context.registerService(
-                        Supplier.class, logging, FrameworkUtil.asDictionary(Map.of(LogbackReload.PROPERTY, true)));
+                        Supplier.class, logging, FrameworkUtil.asDictionary(Map.of(LogbackFile.PROPERTY, true)));
             }
         } catch (IllegalStateException stopped) {
             LOGGER.debug("the node has stopped before its start was complete", stopped);

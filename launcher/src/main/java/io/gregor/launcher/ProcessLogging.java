@@ -6,13 +6,12 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.filter.Filter;
-import ch.qos.logback.core.spi.ConfigurationEvent;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -22,12 +21,14 @@ final class ProcessLogging {
     private static final String CONFIGURATION_FILE = "logback.configurationFile";
 
     private final LoggerContext context;
+    private final Consumer<String> operator;
     private final LogFileFaults faults;
-    private volatile @Nullable LogbackReload reload;
+    private volatile @Nullable LogbackFile reload;
 
-    /** Tells {@code operator} of log files that cannot be written, now or later. */
+    /** Tells {@code operator} of mistakes in the configuration and of log files that cannot be written. */
     ProcessLogging(LoggerContext context, Consumer<String> operator) {
         this.context = context;
+        this.operator = operator;
         faults = new LogFileFaults(operator);
         context.getStatusManager().add(faults);
         context.getStatusManager().getCopyOfStatusList().forEach(faults::addStatusEvent);
@@ -38,34 +39,35 @@ final class ProcessLogging {
         // Logback creates its files before they can be replaced by the console.
         Path logs = home.resolve(output.isConsoleOnly() ? "run/tmp/logs" : "logs");
         System.setProperty("gregor.logs", logs.toString());
-        System.getProperties().putIfAbsent(CONFIGURATION_FILE, logback.toString());
+        // Taken away, so that Logback does not read the file by itself, with a stack trace for a mistake.
+        String chosen = System.clearProperty(CONFIGURATION_FILE);
         // An agent may bring another logging library, which is then left alone.
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
             return new ProcessLogging(new LoggerContext(), ProcessOwner::tell);
         }
         ProcessLogging logging = new ProcessLogging(context, ProcessOwner::tell);
-        logging.follow(Path.of(System.getProperty(CONFIGURATION_FILE)), output, System.out);
+        logging.follow(chosen == null ? logback : file(chosen), output, System.out);
         return logging;
     }
 
-    /** Applies the switches now, and each time that Logback has read this file again. */
+    private static Path file(String pathOrUrl) {
+        return pathOrUrl.startsWith("file:")
+                ? Path.of(URI.create(pathOrUrl).getSchemeSpecificPart())
+                : Path.of(pathOrUrl);
+    }
+
+    /** Has Logback read this file, and applies the switches now and each time that it has read the file again. */
     void follow(Path file, LogOutput output, PrintStream console) {
-        LogbackReload reloading = new LogbackReload(context, file);
-        Runnable configured = () -> {
+        LogbackFile followed = new LogbackFile(context, file, operator, () -> {
             output.applyTo(context, console);
-            reloading.configured();
-        };
-        configured.run();
-        context.addConfigurationEventListener(event -> {
-            if (event.getEventType() == ConfigurationEvent.EventType.CONFIGURATION_ENDED_SUCCESSFULLY) {
-                configured.run();
-            }
+            RepeatedLines.applyTo(context);
         });
-        reload = reloading;
+        followed.start();
+        reload = followed;
     }
 
     /** Empty if the process does not log with Logback. */
-    Optional<LogbackReload> reload() {
+    Optional<LogbackFile> reload() {
         return Optional.ofNullable(reload);
     }
 
@@ -74,8 +76,7 @@ final class ProcessLogging {
      * the console is the only log.
      */
     void silenceConsole() {
-        Set<Appender<ILoggingEvent>> appenders = new HashSet<>();
-        context.getLoggerList().forEach(logger -> logger.iteratorForAppenders().forEachRemaining(appenders::add));
+        List<Appender<ILoggingEvent>> appenders = LogOutput.appenders(context);
         if (faults.hasOccurred() || appenders.stream().noneMatch(FileAppender.class::isInstance)) {
             return;
         }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -36,7 +35,7 @@ class LogOutputTest {
     private final LoggerContext context = new LoggerContext();
     private final Logger logger = context.getLogger("shop");
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
-    private LogbackReload reload;
+    private LogbackFile reload;
 
     @AfterEach
     void stop() {
@@ -112,9 +111,6 @@ class LogOutputTest {
     private void start(Map<String, String> environment) throws Exception {
         Path file = write("INFO");
         context.setMDCAdapter(new LogbackMDCAdapter());
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.doConfigure(file.toFile());
         ProcessLogging logging = new ProcessLogging(context, line -> {});
         logging.follow(file, LogOutput.of(environment), new PrintStream(console, true, UTF_8));
         reload = logging.reload().orElseThrow();

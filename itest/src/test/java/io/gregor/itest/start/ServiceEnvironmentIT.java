@@ -89,6 +89,19 @@ class ServiceEnvironmentIT {
     }
 
     @Test
+    void checkNamesAMistakeInTheLoggingFile() throws Exception {
+        Path config = GregorProcess.DISTRIBUTION.resolve("config");
+        Path etc = Files.createDirectory(directory.resolve("etc"));
+        Files.copy(config.resolve("server.properties"), etc.resolve("server.properties"));
+        Files.writeString(
+                etc.resolve("logback.xml"),
+                Files.readString(config.resolve("logback.xml")).replace("<encoder>", "<encoder class='shop.Json'>"));
+
+        assertThat(run("env GREGOR_CONFIG_DIR=etc gregor check --home unused").output())
+                .contains("class=shop.Json");
+    }
+
+    @Test
     void jmxShowsKafkasOptions() throws Exception {
         JMXServiceURL url = new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:" + JMX_PORT + "/jmxrmi");
         try (JMXConnector jmx = JMXConnectorFactory.connect(url)) {

@@ -49,6 +49,7 @@ public final class NodeCheck {
                 Stream.concat(launch.overrides().stream(), arguments.overrides.stream())
                         .toList());
         findings.hide(typed.secrets());
+        LoggingFile.check(environment, findings);
         launch.applyProperties();
         Path deploy = DeployFolder.of(home).folder();
         LoggedWarnings warnings = new LoggedWarnings(findings);
