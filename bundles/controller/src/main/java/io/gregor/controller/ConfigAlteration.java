@@ -5,8 +5,9 @@ import io.gregor.controller.internal.ConfigAuthorization;
 import io.gregor.controller.internal.ConfigChanges;
 import io.gregor.internal.admin.LogLevelChanges;
 import io.gregor.internal.admin.SettingChange;
+import io.gregor.internal.admin.SettingRights;
+import io.gregor.internal.admin.TriedChange;
 import io.gregor.internal.change.LiveConfig;
-import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.LogLevels;
@@ -14,6 +15,8 @@ import io.gregor.internal.node.NodeConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -22,6 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.controller.ResultOrError;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,7 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The common logic of AlterConfigs and IncrementalAlterConfigs. If a client of the controller listener changes this
  * node's config or the cluster default, this node tries the change before the controller stores it. A forwarded change
- * has already been tried by the broker. Other nodes check their changes themselves. Immutable.
+ * has already been tried by the broker. Other nodes check the values of their changes themselves, but cannot know who
+ * made them, so the rights of {@link SettingRights} are checked here. Immutable.
  */
 @Component(
         configurationPid = Configurations.CONTROLLER,
@@ -41,7 +46,6 @@ import org.slf4j.LoggerFactory;
         service = ConfigAlteration.class)
 public final class ConfigAlteration {
     private static final Logger LOGGER = LoggerFactory.getLogger(ConfigAlteration.class);
-    private static final String SOURCE = "admin";
 
     /** What differs between the two APIs. */
     interface Api<C> {
@@ -53,6 +57,7 @@ public final class ConfigAlteration {
     }
 
     private final ControllerCalls calls;
+    private final NodeConfig config;
     private final String nodeId;
     private final LiveConfig live;
     private final LogLevels levels;
@@ -65,6 +70,7 @@ public final class ConfigAlteration {
             @Reference LiveConfig live,
             @Reference LogLevels levels) {
         this.calls = calls;
+        this.config = config;
         this.nodeId = Integer.toString(config.nodeId());
         this.live = live;
         this.levels = levels;
@@ -77,24 +83,35 @@ public final class ConfigAlteration {
     /** Applies the changes that the client is authorized for. The future completes when each has an outcome. */
     <C> CompletableFuture<List<ConfigChanges.Outcome>> alter(
             Request request, ConfigChanges<C> changes, boolean isDryRun, Api<C> api) {
-        changes.check(new ConfigAuthorization(calls.authorization(), request.context())::check);
+        ConfigAuthorization rights = new ConfigAuthorization(calls.authorization(), request.context());
+        changes.check(rights::check);
+        boolean mayAlter = changes.accepted().keySet().stream().noneMatch(ConfigAlteration::isOfNodes)
+                || rights.mayChangeLogins(ControllerCalls.isForwarded(request));
         boolean isTriedHere =
                 !ControllerCalls.isForwarded(request) && calls.controller().isActive();
         Map<ConfigResource, C> others = new HashMap<>();
-        Map<ConfigResource, CompletableFuture<ApiError>> tried = new HashMap<>();
+        Map<ConfigResource, CompletableFuture<ApiError>> alone = new HashMap<>();
         changes.accepted().forEach((resource, change) -> {
             if (isTriedHere && isOwn(resource)) {
-                tried.put(resource, tryFirst(request, resource, change, isDryRun, api));
+                TriedChange tried = new TriedChange(
+                        request.context().principal().toString(),
+                        mayAlter,
+                        resource.isDefault() ? Scope.CLUSTER : Scope.NODE,
+                        stored -> api.values(change, stored),
+                        isDryRun);
+                alone.put(resource, tried.run(live, config, () -> store(resource, change, api)));
+            } else if (!mayAlter && isUnchecked(request, resource)) {
+                alone.put(resource, storeWithoutAlter(request, resource, change, api));
             } else {
                 others.put(resource, change);
             }
         });
         CompletableFuture<Map<ConfigResource, ApiError>> stored =
-                others.isEmpty() && !tried.isEmpty() ? CompletableFuture.completedFuture(Map.of()) : api.store(others);
-        return CompletableFuture.allOf(tried.values().toArray(CompletableFuture[]::new))
+                others.isEmpty() && !alone.isEmpty() ? CompletableFuture.completedFuture(Map.of()) : api.store(others);
+        return CompletableFuture.allOf(alone.values().toArray(CompletableFuture[]::new))
                 .thenCombine(stored, (nothing, errors) -> {
                     Map<ConfigResource, ApiError> all = new HashMap<>(errors);
-                    tried.forEach((resource, error) -> all.put(resource, error.join()));
+                    alone.forEach((resource, error) -> all.put(resource, error.join()));
                     return changes.outcomes(all);
                 });
     }
@@ -105,27 +122,43 @@ public final class ConfigAlteration {
         return ConfigChanges.Outcome.of(resource, changeLevels(request, resource.name(), changes, isDryRun));
     }
 
-    private boolean isOwn(ConfigResource resource) {
-        return resource.type() == ConfigResource.Type.BROKER
-                && (resource.name().isEmpty() || resource.name().equals(nodeId));
+    private static boolean isOfNodes(ConfigResource resource) {
+        return resource.type() == ConfigResource.Type.BROKER;
     }
 
-    private <C> CompletableFuture<ApiError> tryFirst(
-            Request request, ConfigResource resource, C change, boolean isDryRun, Api<C> api) {
-        Scope scope = resource.name().isEmpty() ? Scope.CLUSTER : Scope.NODE;
-        Map<String, @Nullable String> values;
-        try {
-            values = api.values(change, live.stored(scope));
-        } catch (ApiException refused) {
-            return CompletableFuture.completedFuture(ApiError.fromThrowable(refused));
-        }
-        String principal = request.context().principal().toString();
-        return live.change(new Proposal(principal, SOURCE, scope, values, isDryRun), () -> api.store(
-                                Map.of(resource, change))
-                        .handle((errors, fault) -> fault == null
-                                ? errors.getOrDefault(resource, new ApiError(Errors.UNKNOWN_SERVER_ERROR))
-                                : ApiError.fromThrowable(fault)))
-                .thenApply(LiveConfig.Outcome::error);
+    private boolean isOwn(ConfigResource resource) {
+        return isOfNodes(resource) && (resource.isDefault() || resource.name().equals(nodeId));
+    }
+
+    /**
+     * A broker that forwards a change of its own settings has checked it against its listeners, or is Kafka's and applies
+     * only what Kafka applies. A cluster default reaches other nodes too.
+     */
+    private static boolean isUnchecked(Request request, ConfigResource resource) {
+        return isOfNodes(resource) && (resource.isDefault() || !ControllerCalls.isForwarded(request));
+    }
+
+    private <C> CompletableFuture<ApiError> storeWithoutAlter(
+            Request request, ConfigResource resource, C change, Api<C> api) {
+        return calls.controller()
+                .describeConfigs(ControllerCalls.context(request), Map.of(resource, List.of()))
+                .thenCompose(described -> {
+                    ResultOrError<Map<String, String>> stored = Objects.requireNonNull(described.get(resource));
+                    Optional<ApiError> refusal = stored.isError()
+                            ? Optional.of(stored.error())
+                            : SettingRights.needingAlter(api.values(change, stored.result()), stored.result())
+                                    .map(SettingRights::refusal);
+                    return refusal.map(CompletableFuture::completedFuture)
+                            .orElseGet(() -> store(resource, change, api));
+                })
+                .exceptionally(ApiError::fromThrowable);
+    }
+
+    private static <C> CompletableFuture<ApiError> store(ConfigResource resource, C change, Api<C> api) {
+        return api.store(Map.of(resource, change))
+                .handle((errors, fault) -> fault == null
+                        ? errors.getOrDefault(resource, new ApiError(Errors.UNKNOWN_SERVER_ERROR))
+                        : ApiError.fromThrowable(fault));
     }
 
     private ApiError changeLevels(Request request, String node, List<SettingChange> changes, boolean isDryRun) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.NotControllerException;
@@ -26,11 +27,14 @@ import org.apache.kafka.common.requests.AlterConfigsRequest;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
+import org.apache.kafka.controller.ResultOrError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigAlterationTest {
+    private static final String JAAS = "listener.name.controller.plain.sasl.jaas.config";
+
     private final FakeNodeConfig node = FakeNodeConfig.of();
     private final FakeLiveConfig live = new FakeLiveConfig(node);
     private final FakeLogLevels levels = new FakeLogLevels();
@@ -137,17 +141,89 @@ class ConfigAlterationTest {
     @Test
     void deletesWhatTheOldApiDoesNotName() {
         live.stored(Scope.NODE, "num.network.threads", "2");
-        AlterConfigsRequestData data = new AlterConfigsRequestData();
-        data.resources()
-                .add(new AlterConfigsRequestData.AlterConfigsResource()
-                        .setResourceType(ConfigResource.Type.BROKER.id())
-                        .setResourceName("1"));
-        FakeRequest request = new FakeRequest(new AlterConfigsRequest(data, (short) 2));
+        FakeRequest request = replacingAll("1");
 
         new AlterConfigsHandler(alteration()).handle(request.request());
 
         assertThat(live.proposals().get(0).values()).containsExactly(entry("num.network.threads", null));
         assertThat(stored).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "'', false", "'', true"})
+    void storesNoChangeOfLoginsWithoutAlter(String node, boolean isForwarded) {
+        withoutAlter(Map.of());
+        FakeRequest request = request(resource(ConfigResource.Type.BROKER, node, JAAS, "other"));
+
+        handle(isForwarded ? request.forwarded() : request);
+
+        assertThat(live.proposals()).isEmpty();
+        assertThat(stored).isEmpty();
+        assertThat(outcomes(request).get(node))
+                .startsWith("CLUSTER_AUTHORIZATION_FAILED")
+                .contains(JAAS, "ALTER");
+    }
+
+    @Test
+    void storesOtherChangesOfAnotherNodeWithoutAlter() {
+        withoutAlter(Map.of(JAAS, "users"));
+        FakeRequest request = request(broker("2"));
+
+        handle(request);
+
+        assertThat(outcomes(request)).containsOnly(entry("2", "NONE"));
+        assertThat(stored).hasSize(1);
+    }
+
+    @Test
+    void theOldApiDeletesNoLoginsOfAnotherNodeWithoutAlter() {
+        withoutAlter(Map.of(JAAS, "users"));
+
+        new AlterConfigsHandler(alteration()).handle(replacingAll("2").request());
+
+        assertThat(stored).isEmpty();
+    }
+
+    @Test
+    void theOldApiDeletesNoLoginsThatWereStoredWhileItWaited() {
+        withoutAlter(Map.of());
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        live.waitFor(turn);
+        new AlterConfigsHandler(alteration()).handle(replacingAll("1").request());
+
+        live.stored(Scope.NODE, JAAS, "users");
+        turn.complete(null);
+
+        assertThat(live.proposals()).hasSize(1);
+        assertThat(stored).isEmpty();
+    }
+
+    @Test
+    void aNodeStoresTheChangeOfItsShellWithClusterAction() {
+        authorization.deny("ALTER kafka-cluster");
+        FakeRequest request = request(resource(ConfigResource.Type.BROKER, "2", JAAS, "other"));
+
+        handle(request);
+
+        assertThat(outcomes(request)).containsOnly(entry("2", "NONE"));
+    }
+
+    private void withoutAlter(Map<String, String> ofOtherNodes) {
+        authorization.deny("ALTER kafka-cluster").deny("CLUSTER_ACTION kafka-cluster");
+        controller.on("describeConfigs", arguments -> {
+            Map<Object, Object> described = new HashMap<>();
+            ((Map<?, ?>) arguments[1]).keySet().forEach(one -> described.put(one, ResultOrError.of(ofOtherNodes)));
+            return described;
+        });
+    }
+
+    private static FakeRequest replacingAll(String node) {
+        AlterConfigsRequestData data = new AlterConfigsRequestData();
+        data.resources()
+                .add(new AlterConfigsRequestData.AlterConfigsResource()
+                        .setResourceType(ConfigResource.Type.BROKER.id())
+                        .setResourceName(node));
+        return new FakeRequest(new AlterConfigsRequest(data, (short) 2));
     }
 
     private void handle(FakeRequest request) {

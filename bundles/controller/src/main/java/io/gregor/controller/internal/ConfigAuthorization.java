@@ -27,6 +27,18 @@ public record ConfigAuthorization(Authorization authorization, RequestContext cl
         };
     }
 
+    /**
+     * Whether the client may make the changes that need ALTER. A node that stores a change of its shell has
+     * CLUSTER_ACTION instead, with which it could forward the same request in anyone's name.
+     */
+    public boolean mayChangeLogins(boolean isForwarded) {
+        return hasQuietly(AclOperation.ALTER) || (!isForwarded && hasQuietly(AclOperation.CLUSTER_ACTION));
+    }
+
+    private boolean hasQuietly(AclOperation operation) {
+        return authorization.isAllowed(client, operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME, false, false);
+    }
+
     private ApiError require(ResourceType type, String name, Errors refusal) {
         return authorization.isAllowed(client, AclOperation.ALTER_CONFIGS, type, name)
                 ? ApiError.NONE

@@ -9,9 +9,9 @@ import io.gregor.handlers.admin.internal.ConfigsRequest;
 import io.gregor.handlers.admin.internal.Refusal;
 import io.gregor.handlers.admin.internal.ResourceChange;
 import io.gregor.internal.admin.LogLevelChanges;
+import io.gregor.internal.admin.TriedChange;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.change.LiveConfig;
-import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.LogLevels;
@@ -23,13 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -46,7 +44,6 @@ import org.slf4j.LoggerFactory;
 @Component(service = ConfigAlteration.class)
 public final class ConfigAlteration {
     private static final Logger LOGGER = LoggerFactory.getLogger(ConfigAlteration.class);
-    private static final String SOURCE = "admin";
 
     private final NodeConfig config;
     private final Authorization authorization;
@@ -111,18 +108,21 @@ public final class ConfigAlteration {
 
     private <R> CompletableFuture<ApiError> changeBroker(Request request, ConfigsRequest<R> body, R resource) {
         Scope scope = body.change(resource).key().name().isEmpty() ? Scope.CLUSTER : Scope.NODE;
-        Map<String, @Nullable String> values;
-        try {
-            values = body.values(resource, live.stored(scope));
-        } catch (ApiException refused) {
-            return CompletableFuture.completedFuture(ApiError.fromThrowable(refused));
-        }
-        String principal = request.context().principal().toString();
-        return live.change(new Proposal(principal, SOURCE, scope, values, body.isDryRun()), () -> store(
-                                request, body, List.of(resource))
-                        .handle((errors, fault) ->
-                                fault == null ? error(errors, body, resource) : ApiError.fromThrowable(fault)))
-                .thenApply(LiveConfig.Outcome::error);
+        TriedChange change = new TriedChange(
+                request.context().principal().toString(),
+                authorization.isAllowed(
+                        request.context(),
+                        AclOperation.ALTER,
+                        ResourceType.CLUSTER,
+                        Resource.CLUSTER_NAME,
+                        false,
+                        false),
+                scope,
+                stored -> body.values(resource, stored),
+                body.isDryRun());
+        return change.run(live, config, () -> store(request, body, List.of(resource))
+                .handle((errors, fault) ->
+                        fault == null ? error(errors, body, resource) : ApiError.fromThrowable(fault)));
     }
 
     private ApiError changeLevels(ResourceChange change, boolean isDryRun) {
