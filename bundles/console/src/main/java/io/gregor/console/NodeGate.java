@@ -6,12 +6,15 @@ import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.ScramUsers;
 import io.gregor.console.internal.access.Sessions;
 import io.gregor.console.internal.access.User;
+import io.gregor.internal.admin.SettingRights;
 import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
@@ -67,9 +70,18 @@ public final class NodeGate implements Gate {
 
     @Override
     public Optional<User> check(String name, String password) {
-        return EngineThread.call(() -> Optional.ofNullable(credentials)
-                .flatMap(scram -> new ScramUsers(scram.credentialCache).check(name, password))
-                .or(() -> new PlainUsers(this::config).check(name, password)));
+        ScramUsers scram = new ScramUsers(
+                () -> Optional.ofNullable(credentials).map(provider -> provider.credentialCache), this::config);
+        return EngineThread.call(
+                () -> scram.check(name, password).or(() -> new PlainUsers(this::config).check(name, password)));
+    }
+
+    @Override
+    public Optional<String> needingAlter(Proposal change) {
+        LiveConfig present = live;
+        return present == null
+                ? SettingRights.needingAlter(change.values(), Map.of())
+                : SettingRights.needingAlter(change, present, fixed);
     }
 
     @Override

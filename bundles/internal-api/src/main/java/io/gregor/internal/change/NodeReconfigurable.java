@@ -36,6 +36,12 @@ public interface NodeReconfigurable {
     PreparedChange prepare(ConfigChange change);
 
     /**
+     * Notifies the part that a change of any key is about to be prepared; the previous values are still in effect. It
+     * must not throw. Reconfiguration thread.
+     */
+    default void beforeAnyChange() {}
+
+    /**
      * Notifies the part that it receives every change from now on. Only a part that does not start with the values of
      * {@code NodeConfig} needs this. Reconfiguration thread; called once, after the part has received the values that
      * differ from {@code NodeConfig}.

@@ -1,5 +1,6 @@
 package io.gregor.console.internal.access;
 
+import io.gregor.internal.change.LiveConfig.Proposal;
 import java.net.InetAddress;
 import java.util.Optional;
 
@@ -13,6 +14,9 @@ public interface Gate {
 
     /** Returns the user of the cluster who has this name and password. Takes milliseconds of CPU. */
     Optional<User> check(String name, String password);
+
+    /** The first key of a change that needs ALTER on the cluster besides ALTER_CONFIGS. */
+    Optional<String> needingAlter(Proposal change);
 
     /** The rights of a user at an address. */
     Rights rights(User user, InetAddress address);

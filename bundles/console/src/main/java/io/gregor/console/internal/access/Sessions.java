@@ -65,14 +65,32 @@ public final class Sessions {
         }
     }
 
-    /** The user of a session; empty if it is unknown or over, or if the user's password has changed. */
+    /** The user of a session; empty if it is unknown or over. A session whose password is no longer in force ends. */
     public Optional<User> find(String key) {
+        return current(digest(key));
+    }
+
+    /** Ends the sessions whose password is no longer in force, so that they do not return with it. */
+    public void endOutdated() {
+        List<String> digests;
+        synchronized (lock) {
+            digests = List.copyOf(sessions.keySet());
+        }
+        digests.forEach(this::current);
+    }
+
+    private Optional<User> current(String digest) {
         Grant found;
         synchronized (lock) {
-            found = sessions.get(digest(key));
+            found = sessions.get(digest);
         }
-        return Optional.ofNullable(found).filter(isAlive()).map(Grant::user).filter(user -> user.isCurrent()
-                .getAsBoolean());
+        if (found != null && isAlive().test(found) && found.user().isCurrent().getAsBoolean()) {
+            return Optional.of(found.user());
+        }
+        synchronized (lock) {
+            sessions.remove(digest);
+        }
+        return Optional.empty();
     }
 
     /** Ends a session. */

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.gregor.console.internal.access.AllowedCommand;
+import io.gregor.console.internal.access.Gate;
 import io.gregor.console.internal.access.Need;
 import io.gregor.console.internal.access.OwnersSettings;
 import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.VisibleRows;
+import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -24,6 +27,7 @@ final class CommandCalls {
     /** What the journal names as the source of a change. */
     static final String SOURCE = "console";
 
+    private static final String UNDO = "change:undo";
     private static final int MISUSED = 2;
     private static final int LARGE_TABLES_AT_ONCE = 2;
     private static final long WAIT_S = 20;
@@ -32,12 +36,14 @@ final class CommandCalls {
     private final Semaphore largeTables = new Semaphore(LARGE_TABLES_AT_ONCE, true);
 
     private final Supplier<Optional<Commands>> commands;
+    private final Gate gate;
 
     /** What a command has printed, and its notes, such as which node did not answer. */
     record Reply(Object result, List<String> notes) {}
 
-    CommandCalls(Supplier<Optional<Commands>> commands) {
+    CommandCalls(Supplier<Optional<Commands>> commands, Gate gate) {
         this.commands = commands;
+        this.gate = gate;
     }
 
     Reply run(AllowedCommand command, Call call, Rights rights) throws IOException {
@@ -113,12 +119,32 @@ final class CommandCalls {
         }
     }
 
+    /** The words of an undo do not name its keys, so the owner's keys are looked for again. */
+    private void checkChange(AllowedCommand command, Proposal change, Rights rights) {
+        if (command.name().equals(UNDO)) {
+            OwnersSettings.firstIn(change.values()).ifPresent(key -> require(rights, Need.OWNER, "key=" + key));
+        }
+        gate.needingAlter(change).ifPresent(key -> require(rights, Need.ALTER, "this change of key=" + key));
+    }
+
     private Commands.Result execute(AllowedCommand command, List<String> arguments, Rights rights) {
         List<String> words = new ArrayList<>(List.of(command.name(), "-o", "json"));
         words.addAll(arguments);
+        List<Refusal> refusals = new ArrayList<>();
+        Consumer<Proposal> check = change -> {
+            try {
+                checkChange(command, change, rights);
+            } catch (Refusal refusal) {
+                refusals.add(refusal);
+                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+            }
+        };
         Commands.Result result = commands.get()
                 .orElseThrow(() -> new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops"))
-                .run(rights.user().who(), SOURCE, words, rights::seesGroup);
+                .run(rights.user().who(), SOURCE, words, rights::seesGroup, check);
+        if (!refusals.isEmpty()) {
+            throw refusals.get(0);
+        }
         if (result.status() != 0) {
             throw new Refusal(
                     result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED,

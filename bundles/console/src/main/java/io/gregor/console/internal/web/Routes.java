@@ -47,7 +47,7 @@ public final class Routes {
         add("GET", "/session", logins::show);
         add("DELETE", "/session", logins::end);
         add("GET", "/flow", this::flow);
-        CommandCalls commands = new CommandCalls(backend.commands());
+        CommandCalls commands = new CommandCalls(backend.commands(), backend.gate());
         for (AllowedCommand command : AllowedCommand.ALL) {
             responders.put(routeOf(command), call -> commands.run(command, call, logins.rights(call)));
         }

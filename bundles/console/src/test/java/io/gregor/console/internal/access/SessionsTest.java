@@ -2,6 +2,7 @@ package io.gregor.console.internal.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,30 @@ class SessionsTest {
 
         assertThat(sessions.find(ofAlice)).isPresent();
         assertThat(sessions.find(ofBob)).isEmpty();
+    }
+
+    @Test
+    void aSessionThatWasRefusedDoesNotReturnWithItsPassword() {
+        AtomicBoolean isInForce = new AtomicBoolean(false);
+        String key = sessions.open(new User("bob", false, isInForce::get));
+        assertThat(sessions.find(key)).isEmpty();
+
+        isInForce.set(true);
+
+        assertThat(sessions.find(key)).isEmpty();
+    }
+
+    @Test
+    void anUnusedSessionEndsTooAndOthersStay() {
+        AtomicBoolean isInForce = new AtomicBoolean(false);
+        String ofBob = sessions.open(new User("bob", false, isInForce::get));
+        String ofAlice = sessions.open(user("alice"));
+
+        sessions.endOutdated();
+        isInForce.set(true);
+
+        assertThat(sessions.find(ofBob)).isEmpty();
+        assertThat(sessions.find(ofAlice)).isPresent();
     }
 
     private static User user(String name) {

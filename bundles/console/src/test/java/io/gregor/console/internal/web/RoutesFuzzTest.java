@@ -13,6 +13,7 @@ import io.gregor.console.internal.access.Need;
 import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.Sessions;
 import io.gregor.console.internal.access.User;
+import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeNodeConfig;
@@ -179,7 +180,7 @@ class RoutesFuzzTest {
                 .filter(header -> header.length == 2)
                 .forEach(header -> exchange.getRequestHeaders().add(header[0], header[1].replace(KEY, key)));
         List<String> ran = new ArrayList<>();
-        Commands shell = (user, source, words, seesGroup) -> {
+        Commands shell = (user, source, words, seesGroup, check) -> {
             ran.addAll(words);
             return new Commands.Result(0, "[]", "");
         };
@@ -194,6 +195,11 @@ class RoutesFuzzTest {
     }
 
     private record OneUser(Sessions sessions) implements Gate {
+        @Override
+        public Optional<String> needingAlter(Proposal change) {
+            return Optional.empty();
+        }
+
         @Override
         public boolean takesPasswords() {
             return true;
