@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Limits how long and how many threads wait for clients. Shared: any thread.
@@ -26,6 +27,7 @@ final class ClientWaits implements AutoCloseable {
     }
 
     private final long limitNs;
+    private final LongSupplier clockNs;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             1, work -> EngineThread.daemon("gregor-http-timeout", work), new ThreadPoolExecutor.DiscardPolicy());
 
@@ -36,8 +38,9 @@ final class ClientWaits implements AutoCloseable {
     @GuardedBy("this")
     private boolean isCheckDue;
 
-    ClientWaits(Duration limit) {
-        limitNs = limit.toNanos();
+    ClientWaits(Duration limit, LongSupplier clockNs) {
+        this.limitNs = limit.toNanos();
+        this.clockNs = clockNs;
     }
 
     void during(Call call) throws IOException {
@@ -53,7 +56,7 @@ final class ClientWaits implements AutoCloseable {
         if (deadlinesNs.size() >= MAX_WAITS) {
             cut(deadlinesNs.keySet().iterator().next());
         }
-        deadlinesNs.put(Thread.currentThread(), System.nanoTime() + limitNs);
+        deadlinesNs.put(Thread.currentThread(), clockNs.getAsLong() + limitNs);
         if (!isCheckDue) {
             checkIn(limitNs);
         }
@@ -66,11 +69,21 @@ final class ClientWaits implements AutoCloseable {
         }
     }
 
+    /** Ends the wait of a thread if it has lasted this long, and returns whether it did. */
+    synchronized boolean cutIfWaiting(Thread thread, Duration least) {
+        Long deadlineNs = deadlinesNs.get(thread);
+        boolean isCut = deadlineNs != null && clockNs.getAsLong() - (deadlineNs - limitNs) >= least.toNanos();
+        if (isCut) {
+            cut(thread);
+        }
+        return isCut;
+    }
+
     private synchronized void check() {
         isCheckDue = false;
         while (!deadlinesNs.isEmpty()) {
             Map.Entry<Thread, Long> oldest = deadlinesNs.entrySet().iterator().next();
-            long leftNs = oldest.getValue() - System.nanoTime();
+            long leftNs = oldest.getValue() - clockNs.getAsLong();
             if (leftNs > 0) {
                 checkIn(leftNs);
                 return;

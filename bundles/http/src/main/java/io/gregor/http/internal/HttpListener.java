@@ -1,21 +1,24 @@
 package io.gregor.http.internal;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
+import io.gregor.http.internal.RelayedConnection.Ends;
 import io.gregor.internal.node.EngineThread;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -26,33 +29,40 @@ final class HttpListener implements AutoCloseable {
 
     private static final Duration CLIENT_LIMIT = Duration.ofSeconds(10);
     private static final int MAX_THREADS = 128;
-    private static final int BACKLOG = 128;
+    private static final String MAX_CONNECTIONS = "jdk.httpserver.maxConnections";
 
     /** The JDK reads these once for the whole process. The operator's system properties win. */
     private static final Map<String, String> JDK_SETTINGS = Map.of(
-            "jdk.httpserver.maxConnections", "1024",
-            "sun.net.httpserver.maxReqHeaderSize", "65536",
-            "sun.net.httpserver.nodelay", "true");
+            MAX_CONNECTIONS,
+            "1024",
+            "sun.net.httpserver.maxReqHeaderSize",
+            "65536",
+            "sun.net.httpserver.nodelay",
+            "true");
 
     private final HttpServer server;
+    private final ConnectionRelay relay;
     private final URI address;
-    private final HttpHandler routes;
+    private final Routes routes;
     private final ClientWaits waits;
     private final ExecutorService threads;
 
-    private HttpListener(HttpServer server, URI configured, HttpHandler routes, Duration clientLimit) {
-        int port = server.getAddress().getPort();
+    /** How long a thread waits for a client, by which clock. */
+    record Timing(Duration clientLimit, LongSupplier clockNs) {}
+
+    private HttpListener(HttpServer server, ConnectionRelay relay, URI address, Routes routes, Timing timing) {
         this.server = server;
-        this.address = URI.create(configured.getScheme() + "://" + configured.getHost() + ":" + port);
+        this.relay = relay;
+        this.address = address;
         this.routes = routes;
-        this.waits = new ClientWaits(clientLimit);
+        this.waits = new ClientWaits(timing.clientLimit(), timing.clockNs());
         this.threads = new ThreadPoolExecutor(
                 0,
                 MAX_THREADS,
                 1,
                 TimeUnit.MINUTES,
                 new SynchronousQueue<>(),
-                EngineThread.daemons("gregor-http-" + port + "-"));
+                EngineThread.daemons("gregor-http-" + address.getPort() + "-"));
     }
 
     /**
@@ -60,22 +70,45 @@ final class HttpListener implements AutoCloseable {
      *
      * @param tls makes the engine of each connection; null for plain HTTP
      */
-    static HttpListener open(URI address, HttpHandler routes, @Nullable Supplier<SSLEngine> tls) throws IOException {
-        return open(address, routes, tls, CLIENT_LIMIT);
+    static HttpListener open(URI address, Routes routes, @Nullable Supplier<SSLEngine> tls) throws IOException {
+        return open(address, routes, tls, new Timing(CLIENT_LIMIT, System::nanoTime));
     }
 
-    static HttpListener open(URI address, HttpHandler routes, @Nullable Supplier<SSLEngine> tls, Duration clientLimit)
+    static HttpListener open(URI configured, Routes routes, @Nullable Supplier<SSLEngine> tls, Timing timing)
             throws IOException {
         JDK_SETTINGS.forEach(System.getProperties()::putIfAbsent);
-        InetSocketAddress socket = resolve(address.getHost(), address.getPort());
-        HttpServer server = tls == null ? HttpServer.create(socket, BACKLOG) : secure(socket, tls);
-        HttpListener listener = new HttpListener(server, address, routes, clientLimit);
-        listener.start();
-        return listener;
+        ServerSocketChannel port = ServerSocketChannel.open();
+        HttpServer server = null;
+        try {
+            port.bind(resolve(configured.getHost(), configured.getPort()), ConnectionRelay.BACKLOG);
+            server = onLoopback(tls);
+            URI address = URI.create(configured.getScheme() + "://" + configured.getHost() + ":"
+                    + port.socket().getLocalPort());
+            ConnectionRelay relay = new ConnectionRelay(port, server.getAddress(), maxConnections(), timing.clockNs());
+            HttpListener listener = new HttpListener(server, relay, address, routes, timing);
+            listener.start();
+            return listener;
+        } catch (IOException | RuntimeException fault) {
+            port.close();
+            if (server != null) {
+                server.stop(0);
+            }
+            throw fault;
+        }
     }
 
-    private static HttpServer secure(InetSocketAddress socket, Supplier<SSLEngine> tls) throws IOException {
-        HttpsServer server = HttpsServer.create(socket, BACKLOG);
+    /** As for the JDK, a number below 1 means no limit. */
+    static int maxConnections() {
+        int limit = Integer.getInteger(MAX_CONNECTIONS, 0);
+        return limit > 0 ? limit : Integer.MAX_VALUE;
+    }
+
+    private static HttpServer onLoopback(@Nullable Supplier<SSLEngine> tls) throws IOException {
+        InetSocketAddress socket = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        if (tls == null) {
+            return HttpServer.create(socket, ConnectionRelay.BACKLOG);
+        }
+        HttpsServer server = HttpsServer.create(socket, ConnectionRelay.BACKLOG);
         server.setHttpsConfigurator(new TlsConfigurator(tls));
         return server;
     }
@@ -92,6 +125,7 @@ final class HttpListener implements AutoCloseable {
         server.createContext("/", this::serve);
         server.setExecutor(exchange -> threads.execute(() -> receive(exchange)));
         server.start();
+        relay.start();
     }
 
     /** The JDK's task reads the request's head, and then calls {@link #serve} on the same thread. */
@@ -105,15 +139,18 @@ final class HttpListener implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
+        Ends ends = relay.ends(exchange.getRemoteAddress())
+                .orElseThrow(() -> new IOException("the connection has ended, or did not come through the relay"));
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
         waits.end();
-        LimitedExchange limited = new LimitedExchange(exchange, body, waits);
+        LimitedExchange limited = new LimitedExchange(exchange, ends, body, waits);
         if (body.length > MAX_BODY_BYTES) {
             limited.getResponseHeaders().set("Connection", "close");
             PlainText.send(limited, 413, "the request is too large: limitBytes=" + MAX_BODY_BYTES);
         } else {
             routes.handle(
-                    exchange instanceof HttpsExchange tls ? new SecureExchange(limited, tls.getSSLSession()) : limited);
+                    exchange instanceof HttpsExchange tls ? new SecureExchange(limited, tls.getSSLSession()) : limited,
+                    waits);
         }
         limited.finish();
     }
@@ -126,6 +163,7 @@ final class HttpListener implements AutoCloseable {
     /** Closes the port and its connections. A handler that still runs learns it from its next write. */
     @Override
     public void close() {
+        relay.close();
         server.stop(0);
         threads.shutdown();
         waits.close();

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
+import io.gregor.http.internal.RelayedConnection.Ends;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** An exchange whose request has arrived, and whose writes have a time limit. Owned by the handler's thread. */
 final class LimitedExchange extends HttpExchange {
     private final HttpExchange exchange;
+    private final Ends ends;
     private final ClientWaits waits;
     /** Java 17 shares the attributes of an exchange with all others. */
     private final Map<String, Object> attributes = new HashMap<>();
@@ -26,8 +28,9 @@ final class LimitedExchange extends HttpExchange {
     private @Nullable IOException failure;
     private boolean isClosed;
 
-    LimitedExchange(HttpExchange exchange, byte[] body, ClientWaits waits) {
+    LimitedExchange(HttpExchange exchange, Ends ends, byte[] body, ClientWaits waits) {
         this.exchange = exchange;
+        this.ends = ends;
         this.waits = waits;
         this.request = new ByteArrayInputStream(body);
     }
@@ -120,12 +123,12 @@ final class LimitedExchange extends HttpExchange {
 
     @Override
     public InetSocketAddress getRemoteAddress() {
-        return exchange.getRemoteAddress();
+        return ends.remote();
     }
 
     @Override
     public InetSocketAddress getLocalAddress() {
-        return exchange.getLocalAddress();
+        return ends.local();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.gregor.http.internal;
 import static io.gregor.internal.node.GregorConfigs.HTTP_LISTENERS_CONFIG;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import com.sun.net.httpserver.HttpHandler;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenListeners.class);
 
-    private final HttpHandler routes;
+    private final Routes routes;
 
     /** By the configured address. */
     @GuardedBy("this")
@@ -40,7 +39,7 @@ public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
     private volatile List<URI> addresses = List.of();
     private volatile @Nullable ServerCertificate certificate;
 
-    public OpenListeners(HttpHandler routes) {
+    public OpenListeners(Routes routes) {
         this.routes = routes;
     }
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,17 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers the probes, and passes any other request to the handler with the longest path. Shared: any thread. */
-public final class Routes implements HttpHandler {
+public final class Routes {
     static final int MAX_THREADS_OF_A_HANDLER = 16;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Routes.class);
     private static final String LIVE = "/livez";
     private static final String READY = "/readyz";
+    private static final String CONSOLE = "/console/";
 
     private final Supplier<Readiness.State> readiness;
     private final List<Route> routes = new CopyOnWriteArrayList<>();
 
-    private record Route(String path, HttpHandler handler, Semaphore threads) {
+    private record Route(String path, HttpHandler handler, HandlerSlots slots) {
         boolean matches(String requested) {
             return requested.equals(path) || requested.startsWith(path.endsWith("/") ? path : path + "/");
         }
@@ -38,28 +38,31 @@ public final class Routes implements HttpHandler {
 
     /** Of handlers with the same path the newest serves, so that a plugin's next version takes over. */
     public void add(String path, HttpHandler handler) {
-        routes.add(0, new Route(path, handler, new Semaphore(MAX_THREADS_OF_A_HANDLER)));
+        routes.add(0, new Route(path, handler, new HandlerSlots(MAX_THREADS_OF_A_HANDLER)));
     }
 
     public void remove(String path, HttpHandler handler) {
         routes.removeIf(route -> route.path().equals(path) && route.handler().equals(handler));
     }
 
-    @Override
-    public void handle(HttpExchange exchange) throws IOException {
+    /** Responds to a request whose writes {@code waits} limits. */
+    void handle(HttpExchange exchange, ClientWaits waits) throws IOException {
         String path = Objects.requireNonNullElse(exchange.getRequestURI().getPath(), "");
         if (path.equals(LIVE) || path.equals(READY)) {
             probe(exchange, path);
             return;
         }
         Route route = longest(path);
-        if (route == null) {
+        if (route == null && path.equals("/") && longest(CONSOLE) != null) {
+            exchange.getResponseHeaders().set("Location", CONSOLE);
+            PlainText.send(exchange, 302, "this node serves " + paths());
+        } else if (route == null) {
             PlainText.send(exchange, 404, "not found; this node serves " + paths());
-        } else if (route.threads().tryAcquire()) {
+        } else if (route.slots().take(waits)) {
             try {
                 call(route, exchange);
             } finally {
-                route.threads().release();
+                route.slots().release();
             }
         } else {
             exchange.getResponseHeaders().set("Retry-After", "1");

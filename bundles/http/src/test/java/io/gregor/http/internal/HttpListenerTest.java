@@ -8,14 +8,15 @@ import com.sun.net.httpserver.HttpHandler;
 import io.gregor.internal.node.Readiness;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,11 +26,13 @@ import org.junit.jupiter.api.Timeout;
 class HttpListenerTest {
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int READ_LIMIT_MS = 60_000;
 
     private final List<Socket> clients = new ArrayList<>();
     private volatile Readiness.State state = new Readiness.State(Readiness.Phase.READY, "");
     private final Routes routes = new Routes(() -> state);
+    private final AtomicLong clockNs = new AtomicLong();
     private HttpListener listener;
 
     @AfterEach
@@ -100,7 +103,7 @@ class HttpListenerTest {
 
     @Test
     void anUnfinishedRequestIsCutOff() throws IOException {
-        open(SHORT);
+        open(new HttpListener.Timing(SHORT, System::nanoTime));
 
         Socket head = send("GET /livez HT");
         Socket body = send("POST /a HTTP/1.1\r\nContent-Length: 10\r\n\r\nabc");
@@ -137,13 +140,14 @@ class HttpListenerTest {
             }
         });
 
-        // The limit also ends a request whose head a busy machine is slow to read, and the handler never sees that one.
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreException(SocketException.class)
-                .pollInSameThread()
-                .until(() -> send(request("/stream")).getInputStream().read() == 'H');
+        assertThat(send(request("/stream")).getInputStream().read()).isEqualTo('H');
 
-        assertThat(isInterrupted.get(1, TimeUnit.MINUTES))
+        await().atMost(LIMIT).until(() -> {
+            clockNs.addAndGet(SHORT.toNanos());
+            return isInterrupted.isDone();
+        });
+
+        assertThat(isInterrupted.get())
                 .as("an interrupt would close the files that the handler uses next")
                 .isFalse();
     }
@@ -171,8 +175,138 @@ class HttpListenerTest {
         }
     }
 
+    @Test
+    void aCrowdOfSilentConnectionsGivesWayToAProbe() throws IOException {
+        open(NEVER);
+        Socket oldest = send("");
+        for (int i = 0; i < HttpListener.maxConnections() + 200; i++) {
+            send("");
+        }
+
+        assertThat(get("/livez")).endsWith("alive\n");
+        assertThat(read(oldest)).as("the oldest was closed").isEmpty();
+    }
+
+    @Test
+    void aCrowdThatIdlesAfterARequestGivesWayToo() throws IOException {
+        open(NEVER);
+        for (int i = 0; i < HttpListener.maxConnections() + 6; i++) {
+            assertThat(send("HEAD /livez HTTP/1.1\r\n\r\n").getInputStream().read())
+                    .isEqualTo('H');
+        }
+
+        assertThat(get("/livez")).endsWith("alive\n");
+    }
+
+    @Test
+    void aCrowdDisplacesNoRequestInFlight() throws IOException {
+        open(NEVER);
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        routes.add("/slow", exchange -> {
+            begun.complete(null);
+            done.join();
+            PlainText.send(exchange, 200, "late");
+        });
+        Socket slow = send(request("/slow"));
+        begun.join();
+        for (int i = 0; i < HttpListener.maxConnections(); i++) {
+            send("");
+        }
+        assertThat(get("/livez")).endsWith("alive\n");
+
+        done.complete(null);
+
+        assertThat(read(slow)).endsWith("late\n");
+    }
+
+    @Test
+    void aSilentConnectionIsClosedAfterTheIdleLimit() throws IOException {
+        open(NEVER);
+        Socket silent = send("");
+        assertThat(get("/livez")).as("connections are accepted in order").endsWith("alive\n");
+
+        clockNs.addAndGet(ConnectionRelay.IDLE_LIMIT.toNanos());
+
+        assertThat(read(silent)).isEmpty();
+    }
+
+    @Test
+    void clientsThatDoNotReadGiveWayToOneThatDoes() throws IOException {
+        open(NEVER);
+        routes.add("/metrics", exchange -> {
+            if (exchange.getRequestURI().getQuery() == null) {
+                PlainText.send(exchange, 200, "metrics");
+                return;
+            }
+            exchange.sendResponseHeaders(200, 0);
+            while (true) {
+                exchange.getResponseBody().write(new byte[65_536]);
+            }
+        });
+        for (int i = 0; i < Routes.MAX_THREADS_OF_A_HANDLER; i++) {
+            assertThat(send(request("/metrics?endless")).getInputStream().read())
+                    .isEqualTo('H');
+        }
+        assertThat(get("/metrics")).as("none has stalled yet").startsWith("HTTP/1.1 503");
+
+        await().atMost(LIMIT).pollInSameThread().until(() -> {
+            clockNs.addAndGet(HandlerSlots.STALLED.toNanos());
+            return get("/metrics").endsWith("metrics\n");
+        });
+    }
+
+    @Test
+    void aHandlerSeesTheAddressesOfTheClientsConnection() throws IOException {
+        open(NEVER);
+        routes.add(
+                "/ends",
+                exchange -> PlainText.send(
+                        exchange,
+                        200,
+                        exchange.getRemoteAddress() + " "
+                                + exchange.getLocalAddress().getPort()));
+
+        Socket client = send(request("/ends"));
+
+        assertThat(read(client)).endsWith(client.getLocalSocketAddress() + " " + client.getPort() + "\n");
+    }
+
+    @Test
+    void largeBodiesArriveWholeAlsoAfterTheClientHasShutDownItsOutput() throws IOException {
+        open(NEVER);
+        routes.add(
+                "/echo",
+                exchange -> PlainText.send(
+                        exchange, 200, new String(exchange.getRequestBody().readAllBytes(), US_ASCII).repeat(8)));
+        String body = IntStream.range(0, 150_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+
+        Socket client = send("POST /echo HTTP/1.1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
+        client.shutdownOutput();
+
+        assertThat(read(client).endsWith("\r\n\r\n" + body.repeat(8) + "\n")).isTrue();
+    }
+
+    @Test
+    void theRootLeadsToTheConsoleOnlyWhileThereIsOne() throws IOException {
+        open(NEVER);
+        assertThat(get("/")).startsWith("HTTP/1.1 404");
+
+        routes.add("/console", says("console"));
+        assertThat(get("/")).startsWith("HTTP/1.1 302").contains("Location: /console/\r\n");
+        assertThat(get("/other")).startsWith("HTTP/1.1 404");
+
+        routes.add("/", says("a plugin's page"));
+        assertThat(get("/")).endsWith("a plugin's page\n");
+    }
+
+    /** The clock stands still until the test moves it. */
     private void open(Duration clientLimit) throws IOException {
-        listener = HttpListener.open(URI.create("http://127.0.0.1:0"), routes, null, clientLimit);
+        open(new HttpListener.Timing(clientLimit, clockNs::get));
+    }
+
+    private void open(HttpListener.Timing timing) throws IOException {
+        listener = HttpListener.open(URI.create("http://127.0.0.1:0"), routes, null, timing);
     }
 
     private static HttpHandler says(String line) {
