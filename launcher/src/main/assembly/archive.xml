@@ -28,6 +28,7 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>README.md</include>
+        <include>SECURITY.md</include>
         <include>sbom.json</include>
       </includes>
     </fileSet>

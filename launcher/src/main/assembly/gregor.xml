@@ -36,6 +36,7 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>README.md</include>
+        <include>SECURITY.md</include>
         <include>docs/**</include>
       </includes>
     </fileSet>

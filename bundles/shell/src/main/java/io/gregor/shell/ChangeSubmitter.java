@@ -8,6 +8,7 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.Address;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
+import io.gregor.shell.internal.CheckedChanges;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.JournalText;
@@ -78,7 +79,7 @@ public final class ChangeSubmitter {
             return ChangeProgress.unchanged(isDryRun);
         }
         Preview preview = edit.preview();
-        CompletableFuture<Outcome> change = live().change(edit.proposal(Caller.of(session), isDryRun));
+        CompletableFuture<Outcome> change = live().change(CheckedChanges.of(Caller.of(session), edit, isDryRun));
         return changeProgress(session).until(change, isDryRun, number -> preview);
     }
 
@@ -87,7 +88,8 @@ public final class ChangeSubmitter {
         LiveConfig config = live();
         Caller caller = Caller.of(session);
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
-        CompletableFuture<Outcome> change = config.undo(number, caller.user(), caller.source(), isDryRun);
+        long checked = CheckedChanges.undo(caller, journal(), number, isDryRun);
+        CompletableFuture<Outcome> change = config.undo(checked, caller.user(), caller.source(), isDryRun);
         return changeProgress(session).until(change, isDryRun, made -> isDryRun ? reversed : changed(made));
     }
 

@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.CommandRunner;
@@ -7,6 +8,7 @@ import io.gregor.shell.internal.RegisteredCommands;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.felix.service.command.CommandProcessor;
 import org.osgi.framework.BundleContext;
@@ -26,10 +28,11 @@ public final class CommandService implements Commands {
     }
 
     @Override
-    public Commands.Result run(String user, String source, List<String> words, Predicate<String> seesGroup) {
+    public Commands.Result run(
+            String user, String source, List<String> words, Predicate<String> seesGroup, Consumer<Proposal> check) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = runner.runWords(words, new Caller(user, source, seesGroup), output, errors);
+        int status = runner.runWords(words, new Caller(user, source, seesGroup, check), output, errors);
         return new Commands.Result(
                 status, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }

@@ -1,10 +1,13 @@
 package io.gregor.shell.internal;
 
+import io.gregor.internal.change.LiveConfig.Proposal;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.felix.service.command.CommandSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user who runs a command. Immutable.
@@ -12,14 +15,15 @@ import org.apache.felix.service.command.CommandSession;
  * @param user the operating system's user name, or the principal that another bundle has checked
  * @param source how the command has reached the node, for the journal
  * @param seesGroup whether the user may describe a group
+ * @param check throws if the user may not make a change of settings; null for a user who may make any
  */
-public record Caller(String user, String source, Predicate<String> seesGroup) {
+public record Caller(String user, String source, Predicate<String> seesGroup, @Nullable Consumer<Proposal> check) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
 
     /** A user who sees everything. */
     public Caller(String user, String source) {
-        this(user, source, group -> true);
+        this(user, source, group -> true, null);
     }
 
     /** A user of the socket. */

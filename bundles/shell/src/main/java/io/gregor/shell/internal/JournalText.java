@@ -112,7 +112,7 @@ public record JournalText(List<JournalEntry> entries) {
                 .orElseGet(Preview::none);
     }
 
-    private static boolean isLast(JournalEntry entry) {
+    static boolean isLast(JournalEntry entry) {
         String result = entry.result();
         return entry.isOfSettings()
                 && result.startsWith("applied")

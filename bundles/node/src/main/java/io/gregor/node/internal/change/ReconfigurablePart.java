@@ -62,6 +62,7 @@ final class ReconfigurablePart {
      * @throws ConfigException if the part refuses them
      */
     Prepared prepare(StoredValues wanted, Set<String> setAgain, boolean isReplay) {
+        part.beforeAnyChange();
         NodeConfig after = layers.read(wanted);
         Set<String> keys = new TreeSet<>(ConfigLayers.differing(config, after));
         setAgain.stream().filter(part::isReloadable).forEach(keys::add);
