@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ConfigText;
 import io.gregor.shell.internal.CurrentSettings;
@@ -34,6 +35,7 @@ public final class ConfigCommands {
     private static final Syntax SHOW = Syntax.of(ConfigCommands.class, "config", "show");
     private static final Syntax ROLLOUT = Syntax.of(ConfigCommands.class, "config", "rollout");
     private static final String CLUSTER = "--cluster";
+    private static final String REVEAL = "--reveal";
 
     private final ChangeSubmitter changes;
     private final RolloutCommands rollouts;
@@ -81,12 +83,19 @@ public final class ConfigCommands {
     }
 
     @Descriptor("keys that are set: the value in effect, where it comes from, what is not applied and why")
-    @Arguments("[KEY]: one key with its value in each layer, or a substring of key names, including unset keys")
+    @Arguments({
+        "[KEY]: one key with its value in each layer, or a substring of key names, including unset keys",
+        "[--reveal]: shows the values of plugins' keys, but no password of Kafka's: config:show rsm.config. --reveal"
+    })
     public Output show(CommandSession session, String... typed) {
         ParsedArguments words = SHOW.read(typed);
+        boolean isRevealing = words.has(REVEAL);
+        if (isRevealing && !Caller.of(session).isOwnUser()) {
+            throw new IllegalArgumentException(REVEAL + " is for the node's own user: run gregor shell on the node");
+        }
         LiveConfig live = changes.live();
         ConfigText text = new ConfigText(
-                changes.current(), live.notApplied(), live.triedDefaults().keySet());
+                changes.current(), live.notApplied(), live.triedDefaults().keySet(), isRevealing);
         return words.find(0).map(text::some).orElseGet(text::all);
     }
 

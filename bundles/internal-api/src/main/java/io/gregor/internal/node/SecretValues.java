@@ -1,17 +1,15 @@
 package io.gregor.internal.node;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigTransformer;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Redacts the secrets of one configuration from foreign text, such as exceptions of Kafka, a plugin or the JDK. Secrets
  * are the values of {@link SecretKeys secret keys}, values from config providers, passwords in JAAS configurations and
  * the lines of PEM keys. Secrets shorter than {@value #SHORTEST} characters are ignored, because they cannot be
- * distinguished from other words. Those shorter than {@value #LONG} match only as whole words. Immutable. Any thread
- * may call it.
+ * distinguished from other words. Those shorter than {@value #LONG} match only as whole words. All methods take linear
+ * time and no stack. Immutable. Any thread may call it.
  */
 public final class SecretValues {
     /** Redacts nothing. */
@@ -30,21 +28,17 @@ public final class SecretValues {
     private static final int SHORTEST = 4;
     private static final int LONG = 8;
     private static final int DEEPEST_CAUSE = 20;
-    private static final Pattern OPTION =
-            Pattern.compile("([^\\s=;\"]+)\\s*=\\s*(\"(?:[^\"\\\\]|\\\\.)*\"?|[^\\s;]+)", Pattern.DOTALL);
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s;\"'=]+");
-    private static final Pattern SHOWN_OPTION = Pattern.compile(
-            "username|principal|servicename|keytab|clientid|.*claim.*|.*scope.*|usekeytab|useticketcache|storekey|debug|tokenauth");
+    private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s,:/@]+");
+    private static final Pattern PUBLIC_OPTION = Pattern.compile("username|principal|servicename|keytab|clientid|scope"
+            + "|unsecured(login|validator).*|usekeytab|useticketcache|storekey|debug|tokenauth");
+    private static final Set<String> JAAS_WORDS =
+            Set.of("required", "requisite", "sufficient", "optional", "username", "password");
 
     private final Set<String> secrets;
-    private final Pattern pattern;
 
     private SecretValues(Set<String> secrets) {
-        this.secrets = Set.copyOf(secrets);
-        this.pattern = Pattern.compile(secrets.stream()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(SecretValues::expression)
-                .collect(Collectors.joining("|")));
+        this.secrets = secrets;
     }
 
     /**
@@ -55,26 +49,37 @@ public final class SecretValues {
      */
     public static SecretValues of(Map<String, ?> values, Predicate<String> isProvided) {
         Set<String> secrets = new HashSet<>();
+        Set<String> ofPlugins = new HashSet<>();
+        Set<String> publicWords = new HashSet<>(Set.of("true", "false"));
         values.forEach((key, value) -> {
-            boolean isSecret = value instanceof Password || SecretKeys.isSecret(key);
-            String text = value instanceof Password password ? password.value() : String.valueOf(value);
-            if (isReference(text)) {
+            if (value == null) {
                 return;
             }
-            if (isSecret) {
+            String text = value instanceof Password password ? password.value() : String.valueOf(value);
+            if (isProvided.test(key)) {
                 add(secrets, key, text);
-            } else if (isProvided.test(key) && text.length() >= LONG) {
-                secrets.add(text);
+                addWords(secrets, text);
+            } else if (value instanceof Password || SecretKeys.isPassword(key)) {
+                if (!isReference(text)) {
+                    add(secrets, key, text);
+                }
+            } else if (SecretKeys.mayBeQuoted(key)) {
+                publicWords.add(text.strip());
+                BETWEEN_PARTS.splitAsStream(text).forEach(publicWords::add);
+                publicWords.addAll(List.of(key.split("\\.")));
+            } else if (!isReference(text)) {
+                add(ofPlugins, key, text);
             }
         });
+        // A plugin's value such as true, or the host of a listener, is public already and needed in messages.
+        ofPlugins.removeIf(publicWords::contains);
+        secrets.addAll(ofPlugins);
         return secrets.isEmpty() ? NONE : new SecretValues(secrets);
     }
 
-    /** Whether the whole value is a reference to a config provider, which is safe to show. */
+    /** Whether the whole value is a reference to a config provider, which is safe to show, and no shell's default. */
     public static boolean isReference(String value) {
-        return value.startsWith("${")
-                && value.indexOf('}') == value.length() - 1
-                && ConfigTransformer.DEFAULT_PATTERN.matcher(value).matches();
+        return ProviderReferences.isWhole(value) && !value.contains(":-");
     }
 
     /** Collects the secrets of a node's whole configuration. */
@@ -91,7 +96,50 @@ public final class SecretValues {
 
     /** The text with {@value SecretKeys#HIDDEN} in the place of each secret. */
     public String hiddenIn(String text) {
-        return secrets.isEmpty() ? text : pattern.matcher(text).replaceAll(Matcher.quoteReplacement(SecretKeys.HIDDEN));
+        if (secrets.isEmpty()) {
+            return text;
+        }
+        BitSet covered = covered(text);
+        StringBuilder shown = new StringBuilder();
+        int end = 0;
+        for (int start = covered.nextSetBit(0); start >= 0; start = covered.nextSetBit(end)) {
+            shown.append(text, end, start).append(SecretKeys.HIDDEN);
+            end = covered.nextClearBit(start);
+        }
+        return shown.append(text, end, text.length()).toString();
+    }
+
+    /** The positions that belong to a secret. Secrets may overlap. */
+    private BitSet covered(String text) {
+        int[] endings = new TextSearch(secrets.stream()
+                        .filter(secret -> secret.length() >= LONG && secret.length() <= text.length())
+                        .toList())
+                .endings(text);
+        BitSet covered = new BitSet(text.length());
+        int start = text.length();
+        for (int end = text.length(); end > 0; end--) {
+            start = Math.min(start, end - Math.max(endings[end - 1], shortSecretBefore(text, end)));
+            if (start < end) {
+                covered.set(end - 1);
+            }
+        }
+        return covered;
+    }
+
+    /** The length of the longest short secret that is a whole word and ends before this position, or 0. */
+    private int shortSecretBefore(String text, int end) {
+        if (!isInWord(text, end)) {
+            for (int length = Math.min(LONG - 1, end); length >= SHORTEST; length--) {
+                if (!isInWord(text, end - length - 1) && secrets.contains(text.substring(end - length, end))) {
+                    return length;
+                }
+            }
+        }
+        return 0;
+    }
+
+    private static boolean isInWord(String text, int at) {
+        return at >= 0 && at < text.length() && Character.isLetterOrDigit(text.charAt(at));
     }
 
     /** Returns the exception for logging: itself, or a redacted copy if it or one of its causes contains a secret. */
@@ -101,6 +149,18 @@ public final class SecretValues {
             return !hiddenIn(description).equals(description);
         });
         return isToBeHidden ? new RedactedException(this, fault, 0) : fault;
+    }
+
+    /** Runs foreign code that receives the settings, and redacts what it throws. A refusal stays a ConfigException. */
+    public void run(Runnable foreign) {
+        try {
+            foreign.run();
+        } catch (RuntimeException fault) {
+            if (!(hiddenIn(fault) instanceof RedactedException redacted)) {
+                throw fault;
+            }
+            throw fault instanceof ConfigException ? new ConfigException(redacted.getMessage()) : redacted;
+        }
     }
 
     private static List<Throwable> chain(Throwable fault) {
@@ -121,16 +181,21 @@ public final class SecretValues {
 
     /** Adds the option values of JAAS login modules, even if their quotes are missing. */
     private static void addOptions(Set<String> secrets, String jaas) {
-        Matcher option = OPTION.matcher(jaas);
-        while (option.find()) {
-            if (!SHOWN_OPTION.matcher(option.group(1).toLowerCase(Locale.ROOT)).matches()) {
-                String raw = option.group(2);
-                String value = raw.startsWith("\"") ? raw.substring(1).replaceAll("\"$", "") : raw;
+        JaasOptions.read(jaas, (name, value) -> {
+            if (!PUBLIC_OPTION.matcher(name.toLowerCase(Locale.ROOT)).matches()) {
                 addIfLong(secrets, value, SHORTEST);
-                addIfLong(secrets, value.replaceAll("\\\\(.)", "$1"), SHORTEST);
-                BETWEEN_WORDS.splitAsStream(value).forEach(word -> addIfLong(secrets, word, LONG));
+                addIfLong(secrets, JaasOptions.unescaped(value), SHORTEST);
+                addWords(secrets, value);
             }
-        }
+        });
+    }
+
+    /** A parser quotes the word at which it stops. */
+    private static void addWords(Set<String> secrets, String value) {
+        BETWEEN_WORDS
+                .splitAsStream(value)
+                .filter(word -> !JAAS_WORDS.contains(word) && SecretKeys.definition(word) == null)
+                .forEach(word -> addIfLong(secrets, word, LONG));
     }
 
     private static void addIfLong(Set<String> secrets, String value, int least) {
@@ -138,11 +203,6 @@ public final class SecretValues {
         if (value.length() >= least && !isBorder) {
             secrets.add(value);
         }
-    }
-
-    private static String expression(String secret) {
-        String itself = Pattern.quote(secret);
-        return secret.length() < LONG ? "(?<![\\p{L}\\p{N}])" + itself + "(?![\\p{L}\\p{N}])" : itself;
     }
 
     /** A copy of an exception with the same stack trace and redacted messages. */

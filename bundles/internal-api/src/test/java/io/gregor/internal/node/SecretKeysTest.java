@@ -16,12 +16,38 @@ class SecretKeysTest {
                 "listener.name.external.ssl.key.password",
                 "listener.name.external.plain.sasl.jaas.config",
                 "listener.name.external.oauthbearer.sasl.oauthbearer.client.credentials.client.secret",
-                "vault.access.token",
-                "my.privatekey",
-                "other.password"
+                "gregor.cluster.secret"
             })
     void passwordsAreSecret(String key) {
         assertThat(SecretKeys.isSecret(key)).isTrue();
+        assertThat(SecretKeys.isPassword(key)).isTrue();
+        assertThat(SecretKeys.mayBeQuoted(key)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "vault.access.token",
+                "other.password",
+                "audit.file",
+                "rsm.config.storage.azure.account.key",
+                "config.providers.vault.param.role",
+                "ssl.keystore.pasword",
+                "listener.name.external.ssl.keystore.pasword",
+                "listener.name.external.vault.ssl.provider",
+                "SSL.KEYSTORE.LOCATION"
+            })
+    void aKeyWithoutADefinitionIsSecretWhateverItsName(String key) {
+        assertThat(SecretKeys.shown(key, "value")).isEqualTo("[hidden]");
+        assertThat(SecretKeys.isPassword(key)).isFalse();
+        assertThat(SecretKeys.mayBeQuoted(key)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"super.users", "config.providers.file.class", "retention.ms"})
+    void messagesMayQuoteWhatTheNodeReadsWithoutADefinition(String key) {
+        assertThat(SecretKeys.isSecret(key)).isTrue();
+        assertThat(SecretKeys.mayBeQuoted(key)).isTrue();
     }
 
     @ParameterizedTest
@@ -30,11 +56,14 @@ class SecretKeysTest {
                 "ssl.keystore.location",
                 "listener.name.external.oauthbearer.sasl.oauthbearer.token.endpoint.url",
                 "delegation.token.expiry.time.ms",
-                "gregor.plugins.signature",
-                "num.io.threads",
-                "audit.file"
+                "gregor.plugin.truststore.type",
+                "listener.name.external.gregor.authenticator",
+                "listener.name.external.max.connections",
+                "listener.name.external.plain.connections.max.reauth.ms",
+                "leader.replication.throttled.rate",
+                "num.io.threads"
             })
-    void theRestIsShown(String key) {
+    void whatIsDefinedAsNoPasswordIsShown(String key) {
         assertThat(SecretKeys.isSecret(key)).isFalse();
     }
 }

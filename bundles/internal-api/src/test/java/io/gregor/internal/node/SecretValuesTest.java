@@ -1,10 +1,12 @@
 package io.gregor.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +113,84 @@ class SecretValuesTest {
 
         assertThat(both.hiddenIn("marker-1234 marker-5678")).isEqualTo("[hidden] [hidden]");
         assertThat(SecretValues.NONE.and(SecretValues.NONE).hiddenIn("text")).isEqualTo("text");
+    }
+
+    @Test
+    void aPluginsValueIsHiddenUnlessItIsPublicAlready() {
+        SecretValues secrets = SecretValues.of(
+                Map.of(
+                        "shop.api.key", "marker-1234",
+                        "shop.enabled", "true",
+                        "shop.host", "broker.example",
+                        "listeners", "A://broker.example:9092"),
+                key -> false);
+
+        assertThat(secrets.hiddenIn("marker-1234 true broker.example")).isEqualTo("[hidden] true broker.example");
+    }
+
+    @Test
+    void whatAPluginThrowsIsRedacted() {
+        SecretValues secrets = of("shop.api.key", "marker-1234");
+
+        assertThatThrownBy(() -> secrets.run(() -> {
+                    throw new ConfigException("shop.api.key", "marker-1234");
+                }))
+                .isInstanceOf(ConfigException.class)
+                .hasMessage("Invalid value [hidden] for configuration shop.api.key");
+        assertThatThrownBy(() -> secrets.run(() -> Integer.parseInt("marker-1234")))
+                .hasToString("java.lang.NumberFormatException: For input string: \"[hidden]\"");
+    }
+
+    @Test
+    void overlappingSecretsLeaveNoRest() {
+        SecretValues secrets =
+                of(KEY, "marker-1234").and(of(KEY, "1234-and-more")).and(of(KEY, "xmarker-123y"));
+
+        assertThat(secrets.hiddenIn("a marker-1234-and-more, xmarker-1234.")).isEqualTo("a [hidden], x[hidden].");
+    }
+
+    @Test
+    void aUserIsNoPublicOptionByHisName() {
+        assertThat(of(JAAS, "M required user_telescope=\"marker-1234\";").hiddenIn("marker-1234"))
+                .isEqualTo("[hidden]");
+    }
+
+    @Test
+    void eachWordOfAProvidedValueIsHidden() {
+        SecretValues secrets = SecretValues.of(Map.of(JAAS, "marker-1234 required;"), key -> true);
+
+        assertThat(secrets.hiddenIn("a module is required: marker-1234")).isEqualTo("a module is required: [hidden]");
+    }
+
+    /** With a recursive or quadratic reader, none of these would end. */
+    @ParameterizedTest
+    @ValueSource(strings = {"m", "\\\"", "\\\\", "m m", "m=", "${m:", "\n m"})
+    void aLongOptionIsHidden(String piece) {
+        String option = "(" + piece.repeat(300_000) + ")";
+
+        SecretValues secrets = of(JAAS, "M required user_long=\"" + option + "\" user_bob=marker-1234;");
+
+        assertThat(secrets.hiddenIn("<" + option + "> marker-1234")).isEqualTo("<[hidden]> [hidden]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"m", " ", "=", "\"", ";", "m ", "claim"})
+    void anOptionAfterALongMalformedStartIsHidden(String piece) {
+        SecretValues secrets = of(JAAS, piece.repeat(500_000) + "; password=marker-1234;");
+
+        assertThat(secrets.hiddenIn("marker-1234")).isEqualTo("[hidden]");
+    }
+
+    @Test
+    void thePasswordsOfManyUsersAreHiddenInALongText() {
+        StringBuilder jaas = new StringBuilder("M required");
+        StringBuilder text = new StringBuilder();
+        for (int user = 0; user < 50_000; user++) {
+            jaas.append(" user_" + user + "=\"marker-" + user + "\"");
+            text.append("marker-" + user + " ");
+        }
+
+        assertThat(of(JAAS, jaas + ";").hiddenIn(text.toString())).isEqualTo("[hidden] ".repeat(50_000));
     }
 
     private static SecretValues of(String key, String value) {

@@ -51,6 +51,11 @@ public record Caller(String user, String source, Predicate<String> seesGroup) {
         return session.get(VARIABLE) instanceof Caller caller ? caller : ofProcess();
     }
 
+    /** Whether the command has come through a socket of the node, which only the node's own user can open. */
+    public boolean isOwnUser() {
+        return source.equals(ofProcess().source);
+    }
+
     void enter(CommandSession session) {
         session.put(VARIABLE, this);
     }

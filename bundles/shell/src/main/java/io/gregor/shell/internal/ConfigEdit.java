@@ -2,6 +2,7 @@ package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.node.SecretKeys;
 import io.gregor.shell.internal.output.Table;
 import java.util.Collections;
 import java.util.Map;
@@ -124,7 +125,7 @@ public final class ConfigEdit {
     }
 
     private static String shown(String key, @Nullable String value) {
-        return value == null ? NONE : CurrentSettings.shown(key, value);
+        return value == null ? NONE : SecretKeys.shown(key, value);
     }
 
     private String stored(@Nullable String value) {

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal;
 
+import io.gregor.internal.node.SecretKeys;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
@@ -17,8 +18,10 @@ import java.util.TreeSet;
  * @param current a snapshot of the settings
  * @param notApplied the stored keys that are not applied, each with the reason
  * @param tried the keys that a rollout tries on this node
+ * @param isRevealing whether to show the values of plugins' keys; passwords and provided values stay hidden
  */
-public record ConfigText(CurrentSettings current, Map<String, String> notApplied, Set<String> tried) {
+public record ConfigText(
+        CurrentSettings current, Map<String, String> notApplied, Set<String> tried, boolean isRevealing) {
     private static final int LABEL_WIDTH = 11;
 
     /** All keys that are set somewhere. */
@@ -87,7 +90,9 @@ public record ConfigText(CurrentSettings current, Map<String, String> notApplied
         return about.isEmpty() ? details : details.print("about        " + about);
     }
 
-    private static Cell shown(String key, Optional<String> value) {
-        return Cell.of(value.map(text -> CurrentSettings.shown(key, text)).orElse(null));
+    private Cell shown(String key, Optional<String> value) {
+        boolean isRevealed = isRevealing && !SecretKeys.isPassword(key);
+        return Cell.of(value.map(text -> isRevealed ? text : SecretKeys.shown(key, text))
+                .orElse(null));
     }
 }

@@ -80,11 +80,6 @@ public record CurrentSettings(
         return ofListener(key).map(bare -> "as " + bare).orElse("default");
     }
 
-    /** A value as it may be shown: secrets stay hidden. */
-    static String shown(String key, String value) {
-        return SecretKeys.isSecret(key) ? SecretKeys.HIDDEN : value;
-    }
-
     /** Returns the key's documentation, or an empty string for an unknown key. */
     String documentation(String key) {
         String known = ofListener(key).orElse(key);

@@ -3,6 +3,7 @@ package io.gregor.dispatch.internal.request;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.gregor.internal.node.SecretKeys;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -70,6 +71,9 @@ final class RequestSecrets {
     }
 
     private static String shown(byte resourceType, String name, String value) {
-        return AbstractKafkaConfig.loggableValue(ConfigResource.Type.forId(resourceType), name, value);
+        ConfigResource.Type type = ConfigResource.Type.forId(resourceType);
+        return type == ConfigResource.Type.BROKER
+                ? SecretKeys.shown(name, value)
+                : AbstractKafkaConfig.loggableValue(type, name, value);
     }
 }

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the changes of this node in {@code changes.jsonl}, one JSON object a line. An entry is updated by appending a
  * line with the same number. Refusals are kept apart from the other entries, so that a tool that repeats a wrong
- * change pushes out nothing that can be undone. Owned by the reconfiguration thread; any thread may call {@link #entries}.
+ * change pushes out nothing that can be undone. No line has a secret in clear; those of earlier releases are written
+ * again without them. Owned by the reconfiguration thread; any thread may call {@link #entries}.
  */
 final class ChangeJournal {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.ChangeJournal");
@@ -27,18 +28,20 @@ final class ChangeJournal {
     private static final long KEPT_CHARS_OF_REFUSALS = 4L << 20;
 
     private final JournalFile file;
+    private final JournalSeal seal;
     private final TreeMap<Long, JournalLine> lines = new TreeMap<>();
     private volatile List<JournalEntry> entries = List.of();
-    private boolean hasInvalidLine;
+    private boolean isToBeRewritten;
     private long charsSinceForgetting;
 
-    private ChangeJournal(Path file) {
-        this.file = new JournalFile(file);
+    private ChangeJournal(Path home) {
+        this.file = new JournalFile(home.resolve(FILE));
+        this.seal = new JournalSeal(home);
     }
 
     /** Loads the journal. Logs and skips lines that it cannot parse. */
     static ChangeJournal open(Path home) {
-        ChangeJournal journal = new ChangeJournal(home.resolve(FILE));
+        ChangeJournal journal = new ChangeJournal(home);
         try {
             journal.load();
         } catch (IOException fault) {
@@ -59,14 +62,20 @@ final class ChangeJournal {
             return;
         }
         forgetOldest();
-        if (!isWhole || hasInvalidLine || file.isLong()) {
+        if (!isWhole || isToBeRewritten || file.isLong()) {
             file.replace(lines.values());
         }
     }
 
     private void load(String json) {
         try {
-            JournalLine line = JournalLine.parse(json).abridged();
+            JournalLine read = JournalLine.parse(json);
+            JournalLine line = seal.close(read);
+            if (!line.equals(read)) {
+                isToBeRewritten = true;
+                line = read.hasAbridgedResult() ? line.withoutReason() : line;
+            }
+            line = line.abridged();
             lines.put(line.entry().number(), line);
             charsSinceForgetting += line.chars();
             if (lines.size() > JournalFile.MAX_LINES || charsSinceForgetting > KEPT_CHARS_OF_REFUSALS) {
@@ -74,10 +83,10 @@ final class ChangeJournal {
             }
         } catch (IllegalArgumentException | JsonProcessingException broken) {
             LOGGER.warn(
-                    "skipping an invalid line in the journal of changes: file={} reason={}",
+                    "skipping an invalid line in the journal of changes: file={} line={}",
                     file.path(),
-                    JournalLine.abridged(String.valueOf(broken.getMessage())));
-            hasInvalidLine = true;
+                    file.lines() + 1);
+            isToBeRewritten = true;
         }
     }
 
@@ -93,6 +102,11 @@ final class ChangeJournal {
 
     Optional<JournalLine> line(long number) {
         return Optional.ofNullable(lines.get(number));
+    }
+
+    /** Returns the entry of a line with the values of plugins' keys, as far as the journal has them. */
+    JournalEntry withValues(JournalLine line) {
+        return seal.open(line);
     }
 
     /** Returns the last applied change of settings that is not an undo and was not undone. */
@@ -113,12 +127,17 @@ final class ChangeJournal {
                 .orElse(-1L);
     }
 
-    /** Adds a change, or replaces the one with its number. Flushes the file before it returns. */
-    void put(JournalLine whole) {
-        JournalLine line = whole.abridged();
+    /** Adds a change, or replaces the one with its number. Flushes the file, and returns the line without secrets. */
+    JournalLine put(JournalLine whole) {
+        JournalLine line = seal.close(whole).abridged();
         lines.put(line.entry().number(), line);
         forgetOldest();
         publishSnapshot();
+        write(line);
+        return line;
+    }
+
+    private void write(JournalLine line) {
         try {
             file.append(line);
         } catch (IOException fault) {

@@ -87,8 +87,8 @@ final class ChangeReports {
                                 "",
                                 BY_LOG,
                                 scope,
-                                PendingChange.shown(before.of(scope), keys),
-                                PendingChange.shown(now.of(scope), keys),
+                                PendingChange.only(before.of(scope), keys),
+                                PendingChange.only(now.of(scope), keys),
                                 unapplied.isEmpty() ? JournalLine.APPLIED : "not applied: " + unapplied,
                                 true),
                         NO_NUMBER));
@@ -146,8 +146,8 @@ final class ChangeReports {
     }
 
     private long write(JournalLine line) {
-        journal.put(line);
-        LOGGER.info("change of settings: {}", line.abridged().json());
+        JournalEntry hidden = journal.put(line).entry();
+        LOGGER.info("change of settings: {}", new JournalLine(hidden, line.undoes()).json());
         return line.entry().number();
     }
 

@@ -72,27 +72,28 @@ final class ChangeUndo {
         if (by >= 0) {
             return change + " was already undone by change " + by;
         }
-        return refusal(entry, change);
+        return refusal(journal.withValues(line), change);
     }
 
     private @Nullable String refusal(JournalEntry entry, String change) {
         Set<String> keys = new TreeSet<>(entry.before().keySet());
         keys.addAll(entry.after().keySet());
         for (String key : keys) {
-            if (SecretKeys.isSecret(key)) {
+            if (SecretKeys.HIDDEN.equals(entry.before().get(key))
+                    || SecretKeys.HIDDEN.equals(entry.after().get(key))) {
                 return change + " has a secret, which the journal does not keep: set " + key + " yourself";
             }
             String then = entry.after().get(key);
             String now = stored.of(entry.scope()).get(key);
             if (!Objects.equals(now, then)) {
-                return change + " cannot be undone: " + key + " was changed since, from " + shown(then) + " to "
-                        + shown(now) + ", set it yourself";
+                return change + " cannot be undone: " + key + " was changed since, from " + shown(key, then) + " to "
+                        + shown(key, now) + ", set it yourself";
             }
         }
         return null;
     }
 
-    private static String shown(@Nullable String value) {
-        return value == null ? "nothing" : value;
+    private static String shown(String key, @Nullable String value) {
+        return value == null ? "nothing" : SecretKeys.shown(key, value);
     }
 }

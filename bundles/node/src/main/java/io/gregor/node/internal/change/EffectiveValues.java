@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.handover.LiveConfigState;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.ProviderReferences;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.ConfigVariables;
 import io.gregor.node.internal.config.InvalidSettingsException;
@@ -140,6 +141,10 @@ final class EffectiveValues {
      * @throws org.apache.kafka.common.KafkaException or InvalidSettingsException with the reason
      */
     PreparedParts prepare(Proposal proposal) {
+        ProviderReferences.refusal(proposal.values(), stored.of(proposal.scope()))
+                .ifPresent(reason -> {
+                    throw new ConfigException(reason);
+                });
         if (proposal.values().values().stream().anyMatch(value -> value != null && ConfigVariables.areIn(value))) {
             layers.lookUpAgain();
         }

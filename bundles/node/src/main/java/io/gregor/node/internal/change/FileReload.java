@@ -1,6 +1,7 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.ConfigReload.Result;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.node.internal.config.FileChanges;
 import io.gregor.node.internal.config.InvalidSettingsException;
@@ -22,7 +23,7 @@ import org.apache.kafka.server.config.DynamicBrokerConfig;
  */
 final class FileReload {
     /** The source of its journal entry. */
-    static final String SOURCE = "file";
+    static final String SOURCE = JournalEntry.FROM_FILE;
 
     private final EffectiveValues values;
     private final ChangeReports reports;

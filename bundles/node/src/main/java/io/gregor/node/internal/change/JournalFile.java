@@ -34,6 +34,11 @@ final class JournalFile {
         return file;
     }
 
+    /** The number of whole lines so far. */
+    long lines() {
+        return lines;
+    }
+
     /** Passes each line on, a longer one cut to {@link #MAX_LINE_BYTES}. Returns whether the last one has its end. */
     boolean read(Consumer<String> each) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();

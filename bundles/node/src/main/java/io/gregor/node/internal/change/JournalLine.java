@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.node.SecretKeys;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;
@@ -15,8 +16,9 @@ import java.util.TreeMap;
  * A change as a line of the journal. Immutable.
  *
  * @param undoes the number of the change that this one undoes, or -1
+ * @param sealed the values of plugins' keys for an undo, as {@link JournalSeal} encrypts them; empty without any
  */
-record JournalLine(JournalEntry entry, long undoes) {
+record JournalLine(JournalEntry entry, long undoes, String sealed) {
     static final String APPLIED = "applied";
 
     private static final String SOURCE = "source";
@@ -24,6 +26,8 @@ record JournalLine(JournalEntry entry, long undoes) {
     private static final String LEGACY_SOURCE = "door";
 
     private static final String OF_SETTINGS = "ofSettings";
+
+    private static final String SEALED = "sealed";
 
     private static final String REFUSED = "refused";
 
@@ -38,6 +42,10 @@ record JournalLine(JournalEntry entry, long undoes) {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
+    JournalLine(JournalEntry entry, long undoes) {
+        this(entry, undoes, "");
+    }
+
     boolean isApplied() {
         return entry.result().startsWith(APPLIED);
     }
@@ -49,7 +57,11 @@ record JournalLine(JournalEntry entry, long undoes) {
 
     /** About the size of the entry. */
     long chars() {
-        return entry.who().length() + entry.result().length() + chars(entry.before()) + chars(entry.after());
+        return entry.who().length()
+                + entry.result().length()
+                + chars(entry.before())
+                + chars(entry.after())
+                + sealed.length();
     }
 
     private static long chars(Map<String, String> values) {
@@ -86,7 +98,7 @@ record JournalLine(JournalEntry entry, long undoes) {
                         .limit(ABRIDGED_KEYS)
                         .forEach(one -> first.put(abridged(one.getKey()), abridged(one.getValue())));
         if (values.size() > ABRIDGED_KEYS) {
-            first.put("(more keys)", Integer.toString(values.size() - ABRIDGED_KEYS));
+            first.put(JournalEntry.MORE_KEYS, Integer.toString(values.size() - ABRIDGED_KEYS));
         }
         return first;
     }
@@ -100,9 +112,19 @@ record JournalLine(JournalEntry entry, long undoes) {
         return text.substring(0, end) + "... (" + text.length() + " characters)";
     }
 
+    /** Whether {@link #abridged()} has cut the result, perhaps in the middle of a value that it quotes. */
+    boolean hasAbridgedResult() {
+        return entry.result().endsWith(" characters)");
+    }
+
+    /** Keeps only the first word of the result. */
+    JournalLine withoutReason() {
+        return with(entry.result().split(":", 2)[0] + ": " + SecretKeys.HIDDEN);
+    }
+
     /** Returns a copy with another result. */
     JournalLine with(String result) {
-        return new JournalLine(with(entry, result), undoes);
+        return new JournalLine(with(entry, result), undoes, sealed);
     }
 
     private static JournalEntry with(JournalEntry entry, String result) {
@@ -142,6 +164,9 @@ record JournalLine(JournalEntry entry, long undoes) {
         if (undoes >= 0) {
             line.put("takesBack", undoes);
         }
+        if (!sealed.isEmpty()) {
+            line.put(SEALED, sealed);
+        }
         return line.toString();
     }
 
@@ -162,7 +187,8 @@ record JournalLine(JournalEntry entry, long undoes) {
                     values(line.path("after")),
                     line.path("result").asText(),
                     line.path(OF_SETTINGS).asBoolean(true));
-            return new JournalLine(entry, line.path("takesBack").asLong(-1));
+            return new JournalLine(
+                    entry, line.path("takesBack").asLong(-1), line.path(SEALED).asText());
         } catch (DateTimeException | ArithmeticException noTime) {
             throw new IllegalArgumentException("no time: " + json, noTime);
         }

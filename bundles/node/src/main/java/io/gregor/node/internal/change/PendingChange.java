@@ -5,7 +5,6 @@ import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.LiveConfig.Store;
-import io.gregor.internal.node.SecretKeys;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -162,25 +161,25 @@ final class PendingChange {
                                 proposal.who(),
                                 proposal.source(),
                                 proposal.scope(),
-                                shown(
+                                only(
                                         before.of(proposal.scope()),
                                         proposal.values().keySet()),
-                                shown(proposal.values(), keys()),
+                                only(proposal.values(), keys()),
                                 result,
                                 true),
                         undoes);
         return line;
     }
 
-    /** The values of these keys for a journal or a log, secrets hidden. */
-    static Map<String, String> shown(Map<String, @Nullable String> values, Iterable<String> keys) {
-        Map<String, String> shown = new TreeMap<>();
+    /** The values of those of these keys that are set. The journal hides the secret ones. */
+    static Map<String, String> only(Map<String, @Nullable String> values, Iterable<String> keys) {
+        Map<String, String> set = new TreeMap<>();
         for (String key : keys) {
             String value = values.get(key);
             if (value != null) {
-                shown.put(key, SecretKeys.isSecret(key) ? SecretKeys.HIDDEN : value);
+                set.put(key, value);
             }
         }
-        return shown;
+        return set;
     }
 }

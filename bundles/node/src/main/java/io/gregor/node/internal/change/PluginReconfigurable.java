@@ -5,6 +5,7 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.SecretValues;
 import io.gregor.node.internal.config.KnownKeys;
 import java.util.Collections;
 import java.util.Map;
@@ -39,7 +40,7 @@ public final class PluginReconfigurable implements NodeReconfigurable {
     public static PluginReconfigurable begin(String prefix, SettingsOwner owner, NodeConfig now) {
         KnownKeys.checkPrefix(prefix);
         Map<String, String> values = values(prefix, now);
-        owner.prepare(values).run();
+        SecretValues.of(now).run(() -> owner.prepare(values).run());
         return new PluginReconfigurable(prefix, owner, values);
     }
 
@@ -59,7 +60,10 @@ public final class PluginReconfigurable implements NodeReconfigurable {
         try {
             var unused = prepared(now).commit();
         } catch (RuntimeException refused) {
-            LOGGER.warn("a plugin refuses the settings in effect: prefix={}", prefix, refused);
+            LOGGER.warn(
+                    "a plugin refuses the settings in effect: prefix={}",
+                    prefix,
+                    SecretValues.of(now).hiddenIn(refused));
         }
     }
 

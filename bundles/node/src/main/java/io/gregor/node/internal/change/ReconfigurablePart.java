@@ -5,8 +5,10 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.handover.LiveConfigState;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.SecretKeys;
 import io.gregor.internal.node.SecretValues;
 import io.gregor.node.internal.config.InvalidSettingsException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,11 +74,29 @@ final class ReconfigurablePart {
         try {
             return new Prepared(keys, wanted, after, part.prepare(new ConfigChange(config, after, keys, isReplay)));
         } catch (ConfigException refused) {
+            refuseIfProvided(wanted, keys, after);
             throw new ConfigException(secrets(after).hiddenIn(String.valueOf(refused.getMessage())));
         } catch (RuntimeException | LinkageError fault) {
+            refuseIfProvided(wanted, keys, after);
             Throwable redacted = secrets(after).hiddenIn(fault);
             LOGGER.warn("a part failed to prepare a change: part={} keys={}", part, keys, redacted);
             throw new ConfigException("keys=" + keys + " cannot be applied: " + redacted);
+        }
+    }
+
+    /**
+     * Withholds the reason for refusing a dynamic reference. The caller chooses what the provider reads and what is
+     * around it, so the reason may quote that in a form that redaction misses. No reason quotes a store's password.
+     */
+    private static void refuseIfProvided(StoredValues wanted, Set<String> keys, NodeConfig after) {
+        List<String> provided = keys.stream()
+                .filter(key -> wanted.has(key) && after.isProvided(key))
+                .filter(key -> !(SecretKeys.isPassword(key) && key.endsWith(".password")))
+                .toList();
+        if (!provided.isEmpty()) {
+            throw new ConfigException("keys=" + keys + " cannot be applied; the reason may quote what a config provider"
+                    + " has found for " + String.join(", ", provided)
+                    + ": to see it, try that value itself with --dry-run");
         }
     }
 

@@ -124,7 +124,7 @@ final class Reconfiguration {
             if (line == null || refused != null) {
                 ChangeReports.ended(outcome, new ApiError(Errors.INVALID_REQUEST, refused));
             } else {
-                Proposal proposal = ChangeUndo.proposal(line.entry(), who, source, isDryRun);
+                Proposal proposal = ChangeUndo.proposal(reports.journal().withValues(line), who, source, isDryRun);
                 begin(new PendingChange(proposal, null, line.entry().number(), outcome));
             }
         }));

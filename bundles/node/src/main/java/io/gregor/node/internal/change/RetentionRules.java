@@ -1,6 +1,7 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.SecretKeys;
 import io.gregor.node.internal.config.Settings;
 import java.util.List;
 import java.util.Objects;
@@ -25,17 +26,23 @@ final class RetentionRules {
     }
 
     /** The limits in one unit; a retention of -1 is unlimited. */
-    private record Retention(String unit, long total, long local, long copyLag) {
+    private record Retention(String unit, long total, long local, long copyLag, boolean isProvided) {
         static Retention of(NodeConfig config, String unit) {
             return new Retention(
                     unit,
                     value(config, "retention." + unit),
                     value(config, "local.retention." + unit),
-                    value(config, "remote.copy.lag." + unit));
+                    value(config, "remote.copy.lag." + unit),
+                    config.values().originals().keySet().stream()
+                            .anyMatch(key -> key.matches("log\\.(local\\.)?retention\\..*") && config.isProvided(key)));
         }
 
         private static long value(NodeConfig config, String topicKey) {
             return (Long) Objects.requireNonNull(config.topicDefaults().get(topicKey), topicKey);
+        }
+
+        private String shown(long limit) {
+            return isProvided ? SecretKeys.HIDDEN : Long.toString(limit);
         }
 
         void check(Settings settings) {
@@ -44,13 +51,13 @@ final class RetentionRules {
                 throw settings.refusal(
                         "log.local.retention." + unit,
                         local,
-                        "must be -2 (the same as the retention) or 0 to log.retention." + unit + "=" + total);
+                        "must be -2 (the same as the retention) or 0 to log.retention." + unit + "=" + shown(total));
             }
             if (effectiveLocal >= 0 && copyLag > effectiveLocal) {
                 throw settings.refusal(
                         "log.remote.copy.lag." + unit,
                         copyLag,
-                        "must be at most the local retention in effect, " + effectiveLocal + " " + unit);
+                        "must be at most the local retention in effect, " + shown(effectiveLocal) + " " + unit);
             }
         }
     }

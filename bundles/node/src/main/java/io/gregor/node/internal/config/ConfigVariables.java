@@ -1,10 +1,14 @@
 package io.gregor.node.internal.config;
 
+import io.gregor.internal.node.ProviderReferences;
+import io.gregor.internal.node.SecretKeys;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
@@ -13,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves {@code ${provider:path:key}} variables through config providers (KIP-297). Refuses a variable that cannot be
- * resolved, whereas Kafka keeps its text. Owned by the thread that reads the configuration.
+ * resolved, whereas Kafka keeps its text. As in Kafka, a dynamic value may use only the providers of the JVM's
+ * allow-list, and the file may use any. Owned by the thread that reads the configuration.
  */
 public final class ConfigVariables implements AutoCloseable {
     private static final String PROVIDERS = AbstractConfig.CONFIG_PROVIDERS_CONFIG;
+    private static final String ALLOW_LIST = AbstractConfig.AUTOMATIC_CONFIG_PROVIDERS_PROPERTY;
     private static final int PROVIDER = 1;
     private static final int PATH = 3;
     private static final int KEY = 4;
@@ -30,7 +36,7 @@ public final class ConfigVariables implements AutoCloseable {
 
     /** Whether the value contains a variable. */
     public static boolean areIn(String value) {
-        return ConfigTransformer.DEFAULT_PATTERN.matcher(value).find();
+        return !ProviderReferences.in(value).isEmpty();
     }
 
     /**
@@ -78,6 +84,9 @@ public final class ConfigVariables implements AutoCloseable {
                     "it must be the class of the provider " + name + " that " + PROVIDERS
                             + " has, for example org.apache.kafka.common.config.provider.FileConfigProvider");
         }
+        notAllowed(PROVIDERS, name).ifPresent(claim -> {
+            throw settings.refusal(PROVIDERS, "", claim);
+        });
         try {
             ConfigProvider made = Utils.newInstance(className.strip(), ConfigProvider.class);
             providers.put(name, made);
@@ -93,6 +102,21 @@ public final class ConfigVariables implements AutoCloseable {
         }
     }
 
+    /** Returns why the value of this key must not use this provider. */
+    private Optional<String> notAllowed(String key, String name) {
+        String allowed = System.getProperty(ALLOW_LIST);
+        String className = settings.values()
+                .getOrDefault(PROVIDERS + "." + name + ".class", "")
+                .strip();
+        if (allowed == null
+                || !settings.isDynamic(key)
+                || Stream.of(allowed.split(",")).map(String::strip).anyMatch(className::equals)) {
+            return Optional.empty();
+        }
+        return Optional.of("is not allowed in a dynamic value: -D" + ALLOW_LIST + "=" + allowed + " lacks " + className
+                + ", add it there or use the configuration file");
+    }
+
     private Map<String, String> parameters(String name) {
         String prefix = PROVIDERS + "." + name + ".param.";
         Map<String, String> parameters = new HashMap<>();
@@ -105,25 +129,39 @@ public final class ConfigVariables implements AutoCloseable {
     }
 
     private String replace(String key, String value) {
-        Matcher variable = ConfigTransformer.DEFAULT_PATTERN.matcher(value);
         StringBuilder replaced = new StringBuilder();
-        while (variable.find()) {
-            ConfigProvider provider = providers.get(variable.group(PROVIDER));
-            if (provider == null && KnownKeys.isKnown(key) && variable.group().contains(":-")) {
-                throw refusal(key, variable.group(), "is a shell's variable that nothing expands: write its value");
-            }
-            if (provider == null && KnownKeys.isKnown(key)) {
-                throw refusal(
-                        key,
-                        variable.group(),
-                        "names no provider of " + PROVIDERS + "="
-                                + settings.values().getOrDefault(PROVIDERS, "") + ": add it there, with " + PROVIDERS
-                                + "." + variable.group(PROVIDER) + ".class");
-            }
-            String found = provider == null ? variable.group() : find(provider, key, variable);
-            variable.appendReplacement(replaced, Matcher.quoteReplacement(found));
+        int end = 0;
+        for (ProviderReferences.Span span : ProviderReferences.in(value)) {
+            Matcher variable = ConfigTransformer.DEFAULT_PATTERN.matcher(value).region(span.start(), span.end());
+            replaced.append(value, end, span.start()).append(variable.matches() ? resolve(key, variable) : "");
+            end = span.end();
         }
-        return variable.appendTail(replaced).toString();
+        return replaced.append(value, end, value.length()).toString();
+    }
+
+    private String resolve(String key, Matcher variable) {
+        String name = variable.group(PROVIDER);
+        ConfigProvider provider = providers.get(name);
+        if (provider != null) {
+            notAllowed(key, name).ifPresent(claim -> {
+                throw refusal(key, variable.group(), claim);
+            });
+            return find(provider, key, variable);
+        }
+        if (!KnownKeys.isKnown(key)) {
+            return variable.group();
+        }
+        if (variable.group().contains(":-")) {
+            // The default after the dash may be a secret.
+            String shown =
+                    SecretKeys.mayBeQuoted(key) ? variable.group() : "${" + name + ":-" + SecretKeys.HIDDEN + "}";
+            throw refusal(key, shown, "is a shell's variable that nothing expands: write its value");
+        }
+        throw refusal(
+                key,
+                variable.group(),
+                "names no provider of " + PROVIDERS + "=" + settings.values().getOrDefault(PROVIDERS, "")
+                        + ": add it there, with " + PROVIDERS + "." + name + ".class");
     }
 
     private String find(ConfigProvider provider, String key, Matcher variable) {
@@ -147,7 +185,8 @@ public final class ConfigVariables implements AutoCloseable {
     }
 
     private InvalidSettingsException refusal(String key, String variable, String claim) {
-        boolean isAll = variable.equals(settings.literals().get(key));
+        boolean isAll =
+                settings.isShown(key) && variable.equals(settings.literals().get(key));
         return settings.refusal(key, "", isAll ? claim : "has " + variable + ", which " + claim);
     }
 

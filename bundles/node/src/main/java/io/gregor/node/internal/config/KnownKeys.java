@@ -150,10 +150,7 @@ public final class KnownKeys {
         if (meant.isPresent()) {
             String prefix = key.substring(0, key.length() - bare.length());
             String claim = "is not a known key: did you mean " + prefix + meant.get() + "?" + cause(key);
-            throw SecretKeys.isSecret(meant.get())
-                    ? new InvalidSettingsException(Settings.oneLine(
-                            key + "=" + SecretKeys.HIDDEN + " " + claim + " (" + settings.place(key) + ")"))
-                    : settings.refusal(key, null, claim);
+            throw settings.refusal(key, null, claim);
         }
         if (key.startsWith(OWN_NAMESPACE)) {
             throw settings.refusal(

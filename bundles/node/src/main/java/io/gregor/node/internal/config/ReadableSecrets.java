@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,10 +40,12 @@ final class ReadableSecrets {
     private static Map<Path, String> files(Settings settings) {
         Map<Path, String> files = new TreeMap<>();
         settings.literals().keySet().stream()
-                .filter(key -> SecretKeys.isSecret(key)
+                .filter(key -> !SecretKeys.mayBeQuoted(key)
+                        && KeyMistakes.in(key).isEmpty()
                         && settings.origin(key).equals(settings.file().toString()))
-                .findFirst()
-                .ifPresent(key -> files.put(settings.file().toAbsolutePath(), "secrets, such as " + key));
+                .max(Comparator.comparing(SecretKeys::isPassword))
+                .ifPresent(
+                        key -> files.put(settings.file().toAbsolutePath(), "secrets, such as " + KnownKeys.shown(key)));
         settings.values().forEach((key, value) -> {
             if (key.endsWith(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG) && !value.isBlank()) {
                 path(value).ifPresent(file -> files.put(file, "the private key of " + key));

@@ -257,9 +257,14 @@ public final class Settings {
                 .toList();
     }
 
+    /** Whether the key's value comes from neither the file nor an override. */
+    boolean isDynamic(String key) {
+        return !origins.getOrDefault(key, OVERRIDE).equals(OVERRIDE);
+    }
+
     /** Returns the line or override that sets the key; empty for a default or a dynamic value. */
     Optional<Assignment> typed(String key) {
-        if (!isSet(key) || !origins.getOrDefault(key, OVERRIDE).equals(OVERRIDE)) {
+        if (!isSet(key) || isDynamic(key)) {
             return Optional.empty();
         }
         return assignments.stream().filter(one -> one.key().equals(key)).reduce((earlier, later) -> later);
@@ -313,13 +318,19 @@ public final class Settings {
     /** The key with its value as typed, or the effective one where it is not set; secrets stay hidden. */
     public String assignment(String key, @Nullable Object effective) {
         String typed = values.get(key);
-        if (SecretKeys.isSecret(key) && !(typed != null && SecretValues.isReference(typed))) {
+        if (!isShown(key)) {
             return key + "=" + SecretKeys.HIDDEN;
         }
         return key + "="
                 + (typed == null
                         ? shown(effective)
                         : typed(key).map(Settings::asTyped).orElse(typed));
+    }
+
+    /** Whether a refusal has the typed value. In a plugin's key, what looks like a reference may be the secret itself. */
+    boolean isShown(String key) {
+        return SecretKeys.mayBeQuoted(key)
+                || (SecretKeys.isPassword(key) && SecretValues.isReference(values.getOrDefault(key, "")));
     }
 
     /** Shows the backslashes that parsing removes, and not a line that was joined by mistake: it may be secret. */

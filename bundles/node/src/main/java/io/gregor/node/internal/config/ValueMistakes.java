@@ -92,9 +92,9 @@ final class ValueMistakes {
     }
 
     private String lookalike(MatchResult character) {
-        String which = SecretKeys.isSecret(key)
-                ? ""
-                : String.format(Locale.ROOT, ", U+%04X", character.group().codePointAt(0));
+        String which = SecretKeys.mayBeQuoted(key)
+                ? String.format(Locale.ROOT, ", U+%04X", character.group().codePointAt(0))
+                : "";
         return "has an invisible or full-width character" + which + ": type the value again in plain characters";
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The journal stays small, on disk and in memory, and keeps what an undo needs. */
 class JournalBoundsTest {
-    private static final Map<String, String> SMALL = Map.of("a", "1");
+    private static final Map<String, String> SMALL = Map.of("broker.rack", "1");
 
     @TempDir
     Path home;
@@ -61,7 +61,7 @@ class JournalBoundsTest {
     @Test
     void aHugeRefusalIsAbridgedAndAnAppliedChangeIsNot() throws IOException {
         Map<String, String> huge = new TreeMap<>();
-        LongStream.range(0, 50).forEach(key -> huge.put("key" + key, "x".repeat(30_000)));
+        LongStream.range(0, 50).forEach(key -> huge.put("listener.name.l" + key + ".ssl.provider", "x".repeat(30_000)));
         ChangeJournal journal = ChangeJournal.open(home);
 
         journal.put(line(1, "refused: " + huge, huge));
@@ -76,7 +76,7 @@ class JournalBoundsTest {
 
     @Test
     void largeChangesAreKeptByTheirSize() throws IOException {
-        write(40, number -> line(number, "applied", Map.of("a", "x".repeat(1_000_000))));
+        write(40, number -> line(number, "applied", Map.of("broker.rack", "x".repeat(1_000_000))));
 
         ChangeJournal journal = ChangeJournal.open(home);
 

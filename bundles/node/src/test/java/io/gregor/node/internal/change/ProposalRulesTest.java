@@ -55,7 +55,7 @@ class ProposalRulesTest {
                         + " [listener.name.plaintext.max.connections.per.ip]",
                 "NODE|retention.ms=9|retention.ms=9 is a key of topics and has no effect here: the default of all topics is"
                         + " log.retention.ms (dynamic broker config)",
-                "NODE|num.io.thread=9|num.io.thread=9 is not a known key: did you mean num.io.threads? (dynamic broker"
+                "NODE|num.io.thread=9|num.io.thread=[hidden] is not a known key: did you mean num.io.threads? (dynamic broker"
                         + " config)",
                 "NODE|advertised.listeners=OTHER://a:1|advertised.listeners=OTHER://a:1 must be NAME://host:port,… with a port"
                         + " each and names of listener.security.protocol.map: No security protocol defined for listener OTHER"
@@ -76,7 +76,7 @@ class ProposalRulesTest {
 
         ApiError error = rig.propose(Scope.NODE, "gregor.nonsense=9").join().error();
 
-        String message = "gregor.nonsense=9 is not a known key: Gregor's own keys are "
+        String message = "gregor.nonsense=[hidden] is not a known key: Gregor's own keys are "
                 + String.join(", ", GregorConfigs.names()) + " (dynamic broker config)";
         assertThat(error).isEqualTo(new ApiError(Errors.INVALID_REQUEST, message));
     }

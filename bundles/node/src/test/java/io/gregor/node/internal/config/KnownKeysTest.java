@@ -34,7 +34,7 @@ class KnownKeysTest {
         } else {
             assertThatThrownBy(() -> KnownKeys.check(settings))
                     .isInstanceOf(InvalidSettingsException.class)
-                    .hasMessage(typed + "=7 is not a known key: did you mean " + meant + "? (" + settings.file()
+                    .hasMessage(typed + "=[hidden] is not a known key: did you mean " + meant + "? (" + settings.file()
                             + ", line 1)");
         }
     }
@@ -44,7 +44,7 @@ class KnownKeysTest {
         Settings settings = NodeFile.of(home, "gregor.home=/data").settings();
 
         assertThatThrownBy(() -> KnownKeys.check(settings))
-                .hasMessage("gregor.home=/data is not a known key: Gregor's own keys are "
+                .hasMessage("gregor.home=[hidden] is not a known key: Gregor's own keys are "
                         + String.join(", ", GregorConfigs.names()) + " (" + settings.file() + ", line 1)");
     }
 

@@ -32,6 +32,14 @@ class ReadableSecretsTest {
     }
 
     @Test
+    void aPluginsValueIsASecretAndAKeyOfAnOlderKafkaIsNot() throws IOException {
+        Path config = file("server.properties", "zookeeper.connect=a:2181\nshop.api.key=marker", OPEN);
+
+        assertThat(ReadableSecrets.readable(Settings.read(config, List.of())))
+                .containsEntry(config, "secrets, such as shop.api.key");
+    }
+
+    @Test
     void saysNothingOfFilesThatAreClosedToOthers() throws IOException {
         Path store = file("key.p12", "", CLOSED);
         Path config = file("server.properties", "ssl.keystore.password=secret\nssl.keystore.location=" + store, CLOSED);

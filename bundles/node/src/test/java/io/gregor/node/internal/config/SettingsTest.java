@@ -56,6 +56,6 @@ class SettingsTest {
 
         assertThat(settings.assignment("ssl.key.password", null)).isEqualTo("ssl.key.password=[hidden]");
         assertThat(settings.assignment("my.plugin.secret", null)).isEqualTo("my.plugin.secret=[hidden]");
-        assertThat(settings.assignment("my.plugin.size", null)).isEqualTo("my.plugin.size=z");
+        assertThat(settings.assignment("my.plugin.size", null)).isEqualTo("my.plugin.size=[hidden]");
     }
 }

@@ -36,7 +36,6 @@ class TypingMistakesTest {
                 "advertised.listeners= => is empty",
                 "config.providers=file;env => another separator",
                 "authorizer.class.name=kafka.security.authorizer.AclAuthorizer => StandardAuthorizer",
-                ";num.io.threads=3 => A comment begins with #",
                 "log.dirs=\"data\" => has quotes",
                 "log.dirs=a,'b' => has quotes",
                 "log.dirs=data # big disk => has a comment",
@@ -63,6 +62,15 @@ class TypingMistakesTest {
                 .hasMessageStartingWith(lineAndCause[0] + " ")
                 .hasMessageContaining(lineAndCause[1])
                 .hasMessageEndingWith("(" + file.file() + ", line 8)");
+    }
+
+    @Test
+    void aSemicolonBeginsNoComment() {
+        NodeFile file = NodeFile.combined(home).and(";num.io.threads=3");
+
+        assertThatThrownBy(file::read)
+                .hasMessageStartingWith(";num.io.threads=[hidden] ")
+                .hasMessageEndingWith("A comment begins with # (" + file.file() + ", line 8)");
     }
 
     @ParameterizedTest
