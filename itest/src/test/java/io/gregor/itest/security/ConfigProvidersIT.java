@@ -34,7 +34,7 @@ class ConfigProvidersIT {
     void write() throws Exception {
         directory = Files.createDirectories(home.resolve("secrets"));
         secrets = directory.resolve("secrets.properties");
-        Files.writeString(secrets, "keystore=" + TestKey.PASSWORD + "\nrack=" + RACK + "\n");
+        Files.writeString(secrets, "keystore=" + TestKey.PASSWORD + "\nrack=" + RACK + "\nsession=47113\n");
         Files.writeString(directory.resolve("key"), TestKey.PASSWORD);
     }
 
@@ -46,6 +46,7 @@ class ConfigProvidersIT {
                                 "ssl.keystore.password=${file:" + secrets + ":keystore}",
                                 "ssl.key.password=${directory:" + directory + ":key}",
                                 "broker.rack=${file:" + secrets + ":rack}",
+                                "group.consumer.session.timeout.ms=${file:" + secrets + ":session}",
                                 "listener.name.ssl.ssl.truststore.location=${env:JAVA_HOME}/lib/security/cacerts",
                                 "listener.name.ssl.ssl.truststore.type=JKS",
                                 "listener.name.ssl.ssl.truststore.password=changeit"));
@@ -61,6 +62,11 @@ class ConfigProvidersIT {
                         assertThat(entry.isSensitive()).isTrue();
                         assertThat(entry.value()).isNull();
                     });
+            ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "any");
+            ConfigEntry inherited =
+                    tls.describeConfigs(List.of(group)).all().get().get(group).get("consumer.session.timeout.ms");
+            assertThat(inherited.isSensitive()).isTrue();
+            assertThat(inherited.value()).isNull();
 
             tls.incrementalAlterConfigs(Map.of(
                             THIS_NODE,

@@ -32,6 +32,9 @@ final class MarkedSecretsNode implements AutoCloseable {
 
     static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
+    /** A key of the deployed plugin, which quotes a value that it refuses. */
+    static final String FIELDS = "example.masking.fields";
+
     private static final ConfigResource NODE = new ConfigResource(ConfigResource.Type.BROKER, "1");
 
     private final Map<SecurityProtocol, Integer> ports = freePorts();
@@ -46,12 +49,16 @@ final class MarkedSecretsNode implements AutoCloseable {
         int controllerPort = GregorProcess.freePort();
         file = settings(controllerPort);
         format();
+        Files.copy(
+                GregorProcess.DISTRIBUTION.resolve("examples/example-masking.jar"),
+                Files.createDirectories(home.resolve("deploy")).resolve("example-masking.jar"));
         process = GregorProcess.launch(
                         file.toString(),
                         home,
                         port(SecurityProtocol.PLAINTEXT),
                         controllerPort,
-                        "listeners=" + listeners(ports, controllerPort))
+                        "listeners=" + listeners(ports, controllerPort),
+                        "gregor.http.listeners=http://127.0.0.1:" + GregorProcess.freePort())
                 .awaitReady();
     }
 
@@ -104,11 +111,20 @@ final class MarkedSecretsNode implements AutoCloseable {
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:ANONYMOUS"));
         all.putAll(Map.of(
-                "config.providers", "file",
-                "config.providers.file.class", "org.apache.kafka.common.config.provider.FileConfigProvider",
-                "delegation.token.secret.key", MARK + "-tokens",
-                "acme.endpoint", "${file:" + elsewhere + ":endpoint}",
-                "acme.password", MARK + "-acme"));
+                "config.providers",
+                "file",
+                "config.providers.file.class",
+                "org.apache.kafka.common.config.provider.FileConfigProvider",
+                "delegation.token.secret.key",
+                MARK + "-tokens",
+                "acme.endpoint",
+                "${file:" + elsewhere + ":endpoint}",
+                "acme.password",
+                MARK + "-acme",
+                "rsm.config.storage.account.key",
+                MARK + "-storage",
+                FIELDS,
+                MARK + "-file"));
         all.putAll(Map.of(
                 "listener.name.ssl.ssl.keystore.type",
                 "PKCS12",
@@ -258,6 +274,11 @@ final class MarkedSecretsNode implements AutoCloseable {
 
     Path home() {
         return home;
+    }
+
+    /** What has secrets by right: the test's own input, and the metadata log, as in Kafka. */
+    List<Path> secretFiles() {
+        return List.of(file, home.resolve("elsewhere.properties"), home.resolve("data/__cluster_metadata-0"));
     }
 
     Path file() {

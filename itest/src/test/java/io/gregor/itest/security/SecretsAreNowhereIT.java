@@ -7,14 +7,14 @@ import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
 import io.gregor.itest.RawClient;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -33,12 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Passwords, keys and tokens are used, changed, mistyped and refused through every interface, with the relevant loggers
- * at DEBUG or TRACE. No secret appears in any output. As in Kafka, the metadata log does contain them.
+ * Passwords, keys, tokens and plugins' values are used, changed, mistyped and refused through every interface, with the
+ * relevant loggers at DEBUG or TRACE. No secret appears in any output. As in Kafka, the metadata log does contain them.
  */
 class SecretsAreNowhereIT {
     private static final String MARK = MarkedSecretsNode.MARK;
     private static final String PLAIN = MarkedSecretsNode.PLAIN;
+    private static final String FIELDS = MarkedSecretsNode.FIELDS;
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
     private static final String BEARER =
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
@@ -62,13 +63,19 @@ class SecretsAreNowhereIT {
             "listener.name.sasl_ssl.ssl.keystore.key=" + BAD_KEY,
             "listener.name.sasl_ssl.ssl.keystore.key=" + MARK,
             "listener.name.sasl_ssl.ssl.keystore.certificate.chain=" + MARK,
-            "listener.name.sasl_ssl.ssl.truststore.certificates=" + MARK);
+            "listener.name.sasl_ssl.ssl.truststore.certificates=" + MARK,
+            "listener.name.ssl.ssl.keystore.pasword=" + MARK + "-typo",
+            "gregor.cluster.key=" + MARK + "-own",
+            FIELDS + "=" + MARK + "..refused");
 
     @TempDir
     private static Path directory;
 
     private static MarkedSecretsNode node;
+    private static NodeOutputs outputs;
     private static String secretsOfStarts = "";
+    private static String commands = "";
+    private static String routes = "";
 
     @BeforeAll
     static void useAndMistypeThemAll() throws Exception {
@@ -83,11 +90,18 @@ class SecretsAreNowhereIT {
                     "org.apache.kafka.controller DEBUG")) {
                 node.shell("log:level " + level);
             }
+            await().atMost(GregorProcess.READY_LIMIT)
+                    .until(() -> node.shell("plugin:list").contains("live"));
+            outputs = new NodeOutputs(node.home());
             logIn(admin);
             changeByAdmin(admin);
             changeByShell();
             changeAsOldClientsDo();
+            MarkedChanges.referToProviders(node, admin);
         }
+        MarkedChanges.changeAPluginsKey(node, outputs);
+        commands = outputs.commands();
+        routes = outputs.routes();
         secretsOfStarts = refusedStarts();
     }
 
@@ -209,17 +223,31 @@ class SecretsAreNowhereIT {
         said.append(GregorProcess.gregor(
                         directory, "start", node.file().toString(), "--override", "ssl.key.password:" + MARK)
                 .output());
+        Path mistyped = Files.writeString(
+                directory.resolve("mistyped.properties"),
+                Files.readString(node.file()) + "ssl.key.pasword=" + MARK + "-check\n");
+        said.append(GregorProcess.gregor(directory, "check", mistyped.toString(), "--home", directory.toString())
+                .output());
         return said.toString();
     }
 
     private static String filesBelow(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            StringBuilder all = new StringBuilder();
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                all.append(file).append('\n').append(Files.readString(file, StandardCharsets.ISO_8859_1));
-            }
-            return all.toString();
-        }
+        StringBuilder all = new StringBuilder();
+        NodeOutputs.files(folder, List.of(), (file, text) -> all.append(file + "\n" + text));
+        return all.toString();
+    }
+
+    @Test
+    void inTheWholeHome() throws IOException {
+        List<String> names = new ArrayList<>();
+        NodeOutputs.files(node.home(), node.secretFiles(), (file, text) -> {
+            names.add(file.getFileName().toString());
+            assertThat(Stream.of(node.secrets()).filter(text::contains))
+                    .as("%s", file)
+                    .isEmpty();
+        });
+
+        assertThat(names).contains("changes.jsonl", "changes.key", "server.log", "meta.properties");
     }
 
     @Test
@@ -249,22 +277,36 @@ class SecretsAreNowhereIT {
 
     @Test
     void inTheShell() {
-        String config = node.shell("config:show");
-        String each = Stream.of(
-                        JAAS.substring(0, JAAS.length() - 1),
-                        "listener.name.ssl.ssl.keystore.password",
-                        "listener.name.sasl_ssl.ssl.keystore.key",
-                        "delegation.token.secret.key",
-                        "acme.password",
-                        "acme.token",
-                        "acme.endpoint")
-                .map(key -> node.shell("config:show " + key))
-                .collect(Collectors.joining());
-        String commands = Stream.of("listener:list", "certificate:list", "certificate:reload", "node:show", "help")
-                .map(node::shell)
-                .collect(Collectors.joining());
+        assertHasNone(
+                commands,
+                "$ certificate:reload",
+                "$ node:show -o json",
+                "$ config:show acme.endpoint",
+                "$ config:show listener.name.sasl_ssl.ssl.keystore.key",
+                "$ change:show",
+                "component.name",
+                "[hidden]",
+                "SASL_SSL");
+    }
 
-        assertHasNone(config + each + commands, "[hidden]", "acme.endpoint", "SASL_SSL");
+    @Test
+    void inTheRoutesAndMetrics() {
+        assertHasNone(routes, "$ /api/change/list", "rsm.config.storage.account.key", "[hidden]", "# TYPE ");
+    }
+
+    @Test
+    void onlyTheNodesOwnUserSeesPluginsValuesAndOnlyOnRequest() throws Exception {
+        String revealed = node.process().shell("config:show --reveal").output();
+
+        assertThat(Pattern.compile("\\S*" + MARK + "\\S*")
+                        .matcher(revealed)
+                        .results()
+                        .map(MatchResult::group))
+                .containsExactlyInAnyOrder(MARK + "-acme", MARK + "-storage", MARK + "-console");
+        assertThat(revealed).doesNotContain(TestKey.PASSWORD);
+        assertThat(node.process().shell("shell:suggest -- config:show --rev").output())
+                .contains("--reveal");
+        assertHasNone(outputs.get("/api/config/show", "--reveal"), "unknown option=--reveal");
     }
 
     @Test
@@ -309,7 +351,12 @@ class SecretsAreNowhereIT {
 
     @Test
     void inRefusedStarts() {
-        assertHasNone(secretsOfStarts, "[hidden]", "does not open", "--override ssl.key.password");
+        assertHasNone(
+                secretsOfStarts,
+                "[hidden]",
+                "does not open",
+                "--override ssl.key.password",
+                "ssl.key.pasword=[hidden]");
     }
 
     private static void assertHasNone(String text, String... expected) {
