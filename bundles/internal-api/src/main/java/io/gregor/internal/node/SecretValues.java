@@ -66,7 +66,7 @@ public final class SecretValues {
             } else if (SecretKeys.mayBeQuoted(key)) {
                 publicWords.add(text.strip());
                 BETWEEN_PARTS.splitAsStream(text).forEach(publicWords::add);
-                publicWords.addAll(List.of(key.split("\\.")));
+                publicWords.addAll(List.of(key.split("\\.", -1)));
             } else if (!isReference(text)) {
                 add(ofPlugins, key, text);
             }

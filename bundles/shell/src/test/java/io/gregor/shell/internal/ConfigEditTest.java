@@ -75,7 +75,7 @@ class ConfigEditTest {
         assertThat(edit.preview().text().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "KEY CHANGE STORED",
-                        "nobody.knows (none) -> 3 set for this node",
+                        "nobody.knows (none) -> [hidden] set for this node",
                         "nobody.knows.secret (none) -> [hidden] set for this node",
                         "num.io.threads 12 -> 16 set for this node",
                         "ssl.keystore.password (none) -> [hidden] set for this node");

@@ -65,7 +65,7 @@ class TypingMistakesTest {
     }
 
     @Test
-    void aSemicolonBeginsNoComment() {
+    void aSemicolonBeginsNoComment() throws IOException {
         NodeFile file = NodeFile.combined(home).and(";num.io.threads=3");
 
         assertThatThrownBy(file::read)
