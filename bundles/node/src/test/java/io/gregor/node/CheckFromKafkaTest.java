@@ -145,7 +145,7 @@ class CheckFromKafkaTest {
         assertThat(report.status()).isZero();
         assertThat(report.under("Differs"))
                 .anySatisfy(one -> assertThat(one).contains("never flushed", "dynamic default config"))
-                .anySatisfy(one -> assertThat(one).contains("not applied: num.io.thread=4"));
+                .anySatisfy(one -> assertThat(one).contains("not applied: num.io.thread=[hidden]"));
     }
 
     @Test

@@ -118,9 +118,9 @@ class MaskingPluginIT {
                     .isInstanceOf(ExecutionException.class)
                     .cause()
                     .isInstanceOf(InvalidRequestException.class)
-                    .hasMessageContaining(FIELDS + "=a..b");
+                    .hasMessageContaining(FIELDS + "=[hidden]");
             assertThat(stored("changing")).isEqualTo(OPEN.replace("1.0", "\"***\""));
-            assertThat(node.shell("config:show " + FIELDS).output())
+            assertThat(node.shell("config:show --reveal " + FIELDS).output())
                     .contains("id")
                     .doesNotContain("no owner");
         } finally {

@@ -1,6 +1,7 @@
 package io.gregor.controller.internal;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.ProviderReferences;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -50,7 +51,12 @@ public final class ConfigRules implements ConfigurationValidator {
                         topicDefaults.get(),
                         new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled());
             }
-            case BROKER -> requireBrokerName(resource.name());
+            case BROKER -> {
+                requireBrokerName(resource.name());
+                ProviderReferences.refusal(newConfigs, existingConfigs).ifPresent(reason -> {
+                    throw new InvalidRequestException(reason);
+                });
+            }
             case CLIENT_METRICS ->
                 ClientMetricsConfigs.validate(resource.name(), withoutNulls(newConfigs, "client metrics"));
             case GROUP -> {

@@ -48,7 +48,7 @@ public final class MaskingFilter implements RequestFilter {
             MaskingRules proposed = MaskingRules.of(values);
             return () -> {
                 rules = proposed;
-                LOGGER.info("masking by these rules from now on: {}", proposed);
+                LOGGER.info("masking by new rules from now on");
             };
         });
     }

@@ -1,5 +1,6 @@
 package io.gregor.internal.plugin;
 
+import io.gregor.internal.node.SecretValues;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.Map;
@@ -46,7 +47,7 @@ public record NamedService(String key, String className) {
     public static void configure(ServiceReference<?> reference, Configurable service, AbstractKafkaConfig config) {
         WeakReference<Configurable> known = CONFIGURED.get(reference);
         if (reference.getProperty(KEY) == null && (known == null || known.get() != service)) {
-            service.configure(config.originals());
+            SecretValues.of(config.originals(), key -> false).run(() -> service.configure(config.originals()));
             CONFIGURED.put(reference, new WeakReference<>(service));
         }
     }

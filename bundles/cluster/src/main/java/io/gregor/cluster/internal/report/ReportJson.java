@@ -7,16 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.cluster.ClusterView.Status;
-import io.gregor.internal.node.SecretKeys;
-import io.gregor.internal.node.SecretValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.utils.Utils;
 
 /** Writes and reads reports. Unknown fields are ignored, so a later release can add some. Immutable. */
@@ -42,7 +38,8 @@ public final class ReportJson {
     /** Writes a journal. Like DescribeConfigs, it hides the values of unknown keys: they may be a plugin's secrets. */
     public static byte[] ofJournal(List<JournalEntry> entries) {
         ArrayNode journal = MAPPER.createArrayNode();
-        for (JournalEntry entry : entries) {
+        for (JournalEntry whole : entries) {
+            JournalEntry entry = whole.withoutSecrets();
             ObjectNode line = journal.addObject()
                     .put("number", entry.number())
                     .put("timeMs", entry.timeMs())
@@ -50,41 +47,30 @@ public final class ReportJson {
                     .put("source", entry.source())
                     .put("scope", entry.scope().name())
                     .put("ofSettings", entry.isOfSettings());
-            SecretValues before = putValues(line.putObject("before"), entry.before(), entry.isOfSettings());
-            SecretValues after = putValues(line.putObject("after"), entry.after(), entry.isOfSettings());
-            line.put("result", before.and(after).hiddenIn(entry.result()));
+            entry.before().forEach(line.putObject("before")::put);
+            entry.after().forEach(line.putObject("after")::put);
+            line.put("result", entry.result());
         }
         return Utils.utf8(journal.toString());
     }
 
-    /** Reads {@link #ofJournal}. */
+    /** Reads {@link #ofJournal}. A node of an earlier release may have sent secrets. */
     public static List<JournalEntry> journal(byte[] json) {
         List<JournalEntry> entries = new ArrayList<>();
         for (JsonNode line : read(json)) {
             entries.add(new JournalEntry(
-                    line.path("number").asLong(),
-                    line.path("timeMs").asLong(),
-                    line.path("who").asText(),
-                    line.path("source").asText(),
-                    Scope.valueOf(line.path("scope").asText()),
-                    values(line.path("before")),
-                    values(line.path("after")),
-                    line.path("result").asText(),
-                    line.path("ofSettings").asBoolean()));
+                            line.path("number").asLong(),
+                            line.path("timeMs").asLong(),
+                            line.path("who").asText(),
+                            line.path("source").asText(),
+                            Scope.valueOf(line.path("scope").asText()),
+                            values(line.path("before")),
+                            values(line.path("after")),
+                            line.path("result").asText(),
+                            line.path("ofSettings").asBoolean())
+                    .withoutSecrets());
         }
         return entries;
-    }
-
-    /** Returns the values that it has hidden. */
-    private static SecretValues putValues(ObjectNode object, Map<String, String> values, boolean areSettings) {
-        Map<String, Password> hidden = new HashMap<>();
-        values.forEach((key, value) -> {
-            if (areSettings && !SecretKeys.isKnownAsPublic(key)) {
-                hidden.put(key, new Password(value));
-            }
-            object.put(key, hidden.containsKey(key) ? SecretKeys.HIDDEN : value);
-        });
-        return SecretValues.of(hidden, key -> false);
     }
 
     private static Map<String, String> values(JsonNode object) {

@@ -44,7 +44,7 @@ public final class SettingRollouts implements RolloutKind {
         for (String key : arguments.keySet()) {
             refuseIf(OF_CONTROLLER.contains(key), key, "the controller applies it to all nodes at once");
             refuseIf(DELETING.matcher(key).matches(), key, "a rollback would not bring back deleted records");
-            refuseIf(SecretKeys.isSecret(key), key, "it is a secret");
+            refuseIf(SecretKeys.isPassword(key), key, "it is a secret");
         }
         return new Change(
                 SETTINGS,

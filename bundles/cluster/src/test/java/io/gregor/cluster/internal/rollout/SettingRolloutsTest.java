@@ -20,7 +20,7 @@ class SettingRolloutsTest {
     private final SettingRollouts kind = new SettingRollouts(live);
 
     @ParameterizedTest
-    @ValueSource(strings = {"min.insync.replicas", "log.retention.ms", "log.cleanup.policy", "my.password"})
+    @ValueSource(strings = {"min.insync.replicas", "log.retention.ms", "log.cleanup.policy", "ssl.key.password"})
     void refusesWhatCannotBeTriedOrTakenBack(String key) {
         assertThatThrownBy(() -> kind.read(Map.of(key, "4711")))
                 .hasMessageContaining("config:set --cluster")

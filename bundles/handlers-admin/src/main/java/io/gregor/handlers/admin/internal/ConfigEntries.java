@@ -115,7 +115,10 @@ final class ConfigEntries {
     }
 
     DescribeConfigsResourceResult group(GroupConfig values, Properties overrides, String name, @Nullable Object value) {
-        Setting setting = Setting.of(name, value, GroupConfig.configType(name));
+        boolean isProvided = GroupConfig.brokerSynonym(name)
+                .filter(brokerSettings::isProvided)
+                .isPresent();
+        Setting setting = Setting.of(name, value, GroupConfig.configType(name), isProvided);
         List<DescribeConfigsSynonym> inherited = GroupConfig.brokerSynonym(name)
                 .map(brokerName -> brokerSettings.synonyms(brokerName, setting.isSensitive))
                 .orElseGet(() -> groupDefault(setting));

@@ -52,7 +52,7 @@ final class EarlySettings {
         boolean isAnyElsewhere = own.names().stream()
                 .anyMatch(key -> String.valueOf(values.get(key)).contains("${"));
         return EngineThread.call(() -> isAnyElsewhere
-                ? new AbstractConfig(own, values, false)
+                ? new AbstractConfig(own, values, values, false)
                 : new AbstractConfig(own, values, NO_PROVIDERS, false));
     }
 

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.named;
 
 import io.gregor.internal.handover.NamedInstancesState.Instance;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.SecretValues;
 import io.gregor.internal.plugin.NamedService;
 import io.gregor.internal.plugin.PluginClasses;
 import java.util.Map;
@@ -77,7 +78,7 @@ final class NamedInstance<T extends Configurable> {
         return call(named, found, loader, () -> {
             NamedInstance<T> made = new NamedInstance<>(named, type, Utils.newInstance(found));
             try {
-                made.instance.configure(values);
+                SecretValues.of(values, key -> false).run(() -> made.instance.configure(values));
             } catch (RuntimeException | LinkageError fault) {
                 made.close();
                 throw fault;
