@@ -3,7 +3,9 @@ package io.gregor.internal.pem;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -15,6 +17,10 @@ final class Der {
     static final int OID = 0x06;
     static final int SEQUENCE = 0x30;
 
+    /** Keys and certificates have fewer than ten levels. */
+    static final int MAX_DEPTH = 32;
+
+    private static final int CONSTRUCTED = 0x20;
     private static final int LONG_LENGTH = 0x80;
 
     private final int tag;
@@ -40,11 +46,36 @@ final class Der {
     private static Der read(ByteBuffer in) {
         require(in.remaining() >= 2);
         int tag = Byte.toUnsignedInt(in.get());
-        int length = Byte.toUnsignedInt(in.get());
-        if (length >= LONG_LENGTH) {
-            length = new BigInteger(1, take(in, length - LONG_LENGTH)).intValue();
+        return new Der(tag, take(in, length(in)));
+    }
+
+    /** Refuses BER's indefinite length, which the JDK reads by recursion. */
+    private static int length(ByteBuffer in) {
+        int first = Byte.toUnsignedInt(in.get());
+        BigInteger length =
+                first < LONG_LENGTH ? BigInteger.valueOf(first) : new BigInteger(1, take(in, first - LONG_LENGTH));
+        require(first != LONG_LENGTH && length.bitLength() < Integer.SIZE && length.intValue() <= in.remaining());
+        return length.intValue();
+    }
+
+    /** Checks all levels, which makes the value safe for the JDK's parsers. */
+    boolean isNestedTooDeeply() {
+        ByteBuffer in = ByteBuffer.wrap(encoded());
+        Deque<Integer> ends = new ArrayDeque<>();
+        while (in.hasRemaining() && ends.size() <= MAX_DEPTH) {
+            ends.removeIf(end -> end <= in.position());
+            require(in.remaining() >= 2);
+            boolean hasFields = (in.get() & CONSTRUCTED) != 0;
+            int length = length(in);
+            int end = in.position() + length;
+            require(ends.isEmpty() || end <= ends.getFirst());
+            if (hasFields) {
+                ends.push(end);
+            } else {
+                in.position(end);
+            }
         }
-        return new Der(tag, take(in, length));
+        return ends.size() > MAX_DEPTH;
     }
 
     private static byte[] take(ByteBuffer in, int length) {

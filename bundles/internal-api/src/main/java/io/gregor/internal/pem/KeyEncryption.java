@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyEncryption {
     private static final String DEK_INFO = "DEK-Info:";
     private static final int DEK_SALT_BYTES = 8;
+
+    /** The JDK's limit for a PKCS12 store. */
+    private static final int MAX_ITERATIONS = 5_000_000;
+
     private static final String PBES2 = "2a864886f70d01050d";
     private static final String PBKDF2 = "2a864886f70d01050c";
     private static final Map<String, String> DIGESTS = Map.of(
@@ -61,7 +65,7 @@ final class KeyEncryption {
         if (block.body().contains(DEK_INFO)) {
             return traditional(block, required(password));
         }
-        Der key = Der.parse(block.content());
+        Der key = block.shallow(Der.parse(block.content()));
         Der encryption = key.field(0);
         if (encryption.tag() != Der.SEQUENCE) {
             return key;
@@ -79,7 +83,8 @@ final class KeyEncryption {
         return password.value();
     }
 
-    private static Cipher pbes1(Der key, char[] password) throws GeneralSecurityException, IOException {
+    private static Cipher pbes1(Der key, char[] password) throws PemException, GeneralSecurityException, IOException {
+        iterations(key.field(0).field(1));
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(key.encoded());
         Cipher cipher = Cipher.getInstance(info.getAlgName());
         cipher.init(
@@ -106,13 +111,23 @@ final class KeyEncryption {
         if (digest == null || !derivation.field(0).hex().equals(PBKDF2)) {
             throw unsupported();
         }
-        int iterations = new BigInteger(inputs.field(1).content()).intValue();
+        int iterations = iterations(inputs);
         PBEKeySpec wanted =
                 new PBEKeySpec(password, inputs.field(0).content(), iterations, scheme.keyBytes() * Byte.SIZE);
         byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmac" + digest)
                 .generateSecret(wanted)
                 .getEncoded();
         return scheme.cipher(key, encryption.field(1).content());
+    }
+
+    /** In each scheme, the count follows the salt. */
+    private static int iterations(Der parameters) throws PemException {
+        BigInteger count = new BigInteger(1, parameters.field(1).content());
+        if (count.compareTo(BigInteger.valueOf(MAX_ITERATIONS)) > 0) {
+            throw new PemException("the private key is encrypted with more than limitIterations=" + MAX_ITERATIONS
+                    + "; encrypt it with openssl pkcs8 -topk8 -v2 aes-256-cbc -iter 600000");
+        }
+        return count.intValue();
     }
 
     /** If the lines are joined, only the length of the initialization vector tells where the header ends. */

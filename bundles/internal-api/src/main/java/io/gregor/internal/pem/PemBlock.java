@@ -15,14 +15,23 @@ import java.util.stream.Collectors;
  * @param body the text between the BEGIN line and the END line
  */
 record PemBlock(int number, String label, String body) {
+    /** The largest text. The authorities of a whole operating system take less than a tenth of it. */
+    static final int MAX_BYTES = 4 << 20;
+
+    static final String TOO_LARGE =
+            "it is larger than limitBytes=" + MAX_BYTES + "; keep only the blocks that are needed";
+
     private static final Pattern BOUNDARY = Pattern.compile("(?<=-)(BEGIN|END)\\s*([A-Z0-9 ]{1,40})-+");
-    private static final Pattern HEADER_LINE = Pattern.compile("(?m)^\\s*[\\w-]+:.*\\R");
-    private static final Pattern FILLING = Pattern.compile("[\\s\\\\]+|-+$");
-    private static final Pattern COMMENTED_END = Pattern.compile("#\\s*-+$");
+    private static final Pattern HEADER_LINE = Pattern.compile("(?m)^[ \\f\\x0B]*+[\\w-]++:.*+\\R");
+    private static final Pattern FILLING = Pattern.compile("[\\s\\\\]++|(?<!-)-++$");
+    private static final Pattern COMMENTED_END = Pattern.compile("#\\s*+-++$");
     private static final int LINE_LENGTH = 64;
 
     /** Finds the blocks of a text, apart from those that are commented out. */
     static List<PemBlock> all(String written) throws PemException {
+        if (written.length() > MAX_BYTES) {
+            throw new PemException(TOO_LARGE);
+        }
         if (written.isBlank()) {
             throw new PemException("it is empty; put the PEM blocks into it");
         }
@@ -68,6 +77,14 @@ record PemBlock(int number, String label, String body) {
         } catch (IllegalArgumentException notBase64) {
             throw damaged("is not valid Base64");
         }
+    }
+
+    /** Returns a value of this block, unless it has too many levels. */
+    Der shallow(Der value) throws PemException {
+        if (value.isNestedTooDeeply()) {
+            throw damaged("is nested deeper than limitLevels=" + Der.MAX_DEPTH);
+        }
+        return value;
     }
 
     PemException damaged(String how) {

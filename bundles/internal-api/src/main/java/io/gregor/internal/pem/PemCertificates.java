@@ -16,6 +16,9 @@ import javax.security.auth.x500.X500Principal;
 final class PemCertificates {
     private static final String LABEL = "CERTIFICATE";
 
+    /** Ordering compares each certificate with each other one. A handshake in Java takes 10 by default. */
+    private static final int MAX_CHAIN = 32;
+
     private PemCertificates() {}
 
     /** All certificates, each once. */
@@ -26,6 +29,10 @@ final class PemCertificates {
     /** The certificates as a chain: each is followed by its issuer. */
     static String chain(String text) throws PemException {
         List<X509Certificate> left = read(text);
+        if (left.size() > MAX_CHAIN) {
+            throw new PemException("it has " + left.size() + " certificates, and a chain has at most " + MAX_CHAIN
+                    + "; keep only the key's certificate and all its issuers");
+        }
         List<X509Certificate> chain = new ArrayList<>();
         Optional<X509Certificate> next = Optional.of(leaf(left));
         while (next.isPresent()) {
@@ -83,9 +90,13 @@ final class PemCertificates {
 
     private static X509Certificate parse(PemBlock block) throws PemException {
         try {
+            Der value = block.shallow(Der.parse(block.content()));
+            if (value.tag() != Der.SEQUENCE) {
+                throw new CertificateException("the JDK would read it as another PEM text");
+            }
             return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(block.content()));
-        } catch (CertificateException malformed) {
+                    .generateCertificate(new ByteArrayInputStream(value.encoded()));
+        } catch (CertificateException | IllegalArgumentException malformed) {
             throw block.damaged("is not an X.509 certificate that Java can read");
         }
     }

@@ -31,7 +31,7 @@ final class PemKey {
     static String rewrite(String text, @Nullable Password password) throws PemException, UnrecoverableKeyException {
         PemBlock block = onlyKey(PemBlock.all(text));
         try {
-            Der key = toPkcs8(KeyEncryption.open(block, password));
+            Der key = toPkcs8(block.shallow(KeyEncryption.open(block, password)));
             String algorithm = ALGORITHMS.get(key.field(1).field(0).hex());
             if (algorithm == null) {
                 throw new PemException(

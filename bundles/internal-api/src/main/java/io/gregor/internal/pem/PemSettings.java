@@ -2,6 +2,7 @@ package io.gregor.internal.pem;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -65,7 +66,7 @@ final class PemSettings {
             if (!pem.isPem(store)
                     && given.get(store.locationKey()) instanceof String file
                     && new File(file).isFile()
-                    && pem.read(store, file).contains("-----BEGIN ")) {
+                    && text(read(store, file)).contains("-----BEGIN ")) {
                 throw pem.unreadable(
                         store,
                         store.locationKey() + "=" + file,
@@ -83,7 +84,11 @@ final class PemSettings {
         Map<String, Rewrite> parts = new TreeMap<>(byInlineKey);
         boolean hasInline = parts.keySet().stream().anyMatch(key -> settings.get(key) != null);
         if (!hasInline && settings.remove(store.locationKey()) instanceof String file) {
-            String text = read(store, file);
+            byte[] bytes = read(store, file);
+            if (bytes.length > PemBlock.MAX_BYTES) {
+                throw unreadable(store, store.locationKey() + "=" + file, PemBlock.TOO_LARGE);
+            }
+            String text = text(bytes);
             parts.forEach(
                     (key, part) -> settings.put(key, rewritten(store, store.locationKey() + "=" + file, text, part)));
         } else {
@@ -104,9 +109,14 @@ final class PemSettings {
     }
 
     /** PEM is ASCII, so dropping the zero bytes also reads UTF-16. */
-    private String read(Store store, String file) {
-        try {
-            return new String(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8).replace("\0", "");
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8).replace("\0", "");
+    }
+
+    /** Stops one byte after the limit. */
+    private static byte[] read(Store store, String file) {
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            return in.readNBytes(PemBlock.MAX_BYTES + 1);
         } catch (NoSuchFileException e) {
             throw new ConfigException(store.locationKey() + "=" + file + " does not exist");
         } catch (IOException | InvalidPathException e) {

@@ -74,7 +74,7 @@ class PemFuzzTest {
         return contents;
     }
 
-    private static String text(String name) throws IOException {
+    static String text(String name) throws IOException {
         try (InputStream in =
                 PemFuzzTest.class.getResourceAsStream("/io/gregor/security/tls/internal/" + name + ".pem")) {
             return new String(in.readAllBytes(), UTF_8);
