@@ -28,7 +28,7 @@ public final class PropertiesFile {
     /** Files that were concatenated have a byte order mark at the start of a later line too. */
     private static final Pattern BYTE_ORDER_MARK = Pattern.compile("^(\uFEFF|\u00EF\u00BB\u00BF)");
 
-    private static final Pattern COMMENT = Pattern.compile("[ \t\f]*[#!]");
+    private static final Pattern COMMENT_OR_BLANK = Pattern.compile("[ \t\f]*+([#!]|\\z)");
     private static final Pattern BEYOND_KEY = Pattern.compile("[^\\w.-].*", Pattern.DOTALL);
 
     private final Path file;
@@ -70,7 +70,7 @@ public final class PropertiesFile {
         int next = 0;
         while (next < lines.size()) {
             int first = next++;
-            if (!COMMENT.matcher(lines.get(first)).lookingAt()) {
+            if (!COMMENT_OR_BLANK.matcher(lines.get(first)).lookingAt()) {
                 while (next < lines.size() && isContinued(lines.get(next - 1))) {
                     next++;
                 }

@@ -12,8 +12,12 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 public final class PrincipalSpelling {
     private static final String USER = KafkaPrincipal.USER_TYPE + ":";
     private static final Pattern SECOND_PRINCIPAL = Pattern.compile("[,\\s]" + USER);
-    private static final Pattern SLASHED_SUBJECT = Pattern.compile("(subject=.*|/\\w+)=.*");
+    private static final Pattern SLASHED_SUBJECT = Pattern.compile("(?s)(subject=.*|/\\w+)=.*");
     private static final Pattern BLANK_AT_SEPARATOR = Pattern.compile("[,=] | [,=]");
+
+    /** The JDK takes quadratic time to parse a subject. */
+    private static final int LONGEST_SUBJECT = 4096;
+
     private static final String PRINT_SUBJECT =
             "as openssl x509 -noout -subject -nameopt RFC2253 prints it after subject=";
 
@@ -31,7 +35,7 @@ public final class PrincipalSpelling {
                     shown
                             + " is read as one name; give each principal its own ACL, and separate super.users with semicolons");
         }
-        return isMisspelledSubject(name)
+        return name.length() <= LONGEST_SUBJECT && isMisspelledSubject(name)
                 ? Optional.of(shown + " matches no certificate; write the subject " + PRINT_SUBJECT)
                 : Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.gregor.node.internal.config;
 
 import io.gregor.internal.config.Assignment;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,20 +35,29 @@ final class Synonyms {
 
     /** Leaves out each assignment that a later one replaces, so that Kafka's ranking picks the later one. */
     static List<Assignment> withoutReplaced(List<Assignment> inOrder) {
-        List<Assignment> kept = new ArrayList<>();
+        Map<String, Assignment> kept = new LinkedHashMap<>();
         for (Assignment later : inOrder) {
-            kept.removeIf(earlier -> earlier.key().equals(later.key())
-                    || (outranks(earlier, later) && (later.isOverride() || !mayShortenRetention(earlier, later))));
-            kept.add(later);
+            for (String key : of(later.key())) {
+                kept.computeIfPresent(key, (same, earlier) -> replaces(later, earlier) ? null : earlier);
+            }
+            kept.put(later.key(), later);
         }
-        return kept;
+        return List.copyOf(kept.values());
+    }
+
+    private static boolean replaces(Assignment later, Assignment earlier) {
+        return earlier.key().equals(later.key())
+                || (outranks(earlier, later) && (later.isOverride() || !mayShortenRetention(earlier, later)));
     }
 
     /** Describes the lines of the file whose order contradicts Kafka's ranking. */
     static List<String> warnings(Settings settings) {
         List<String> warnings = new ArrayList<>();
+        List<Assignment> ranked = settings.typed().stream()
+                .filter(typed -> of(typed.key()).size() > 1)
+                .toList();
         for (Assignment earlier : settings.assignments()) {
-            for (Assignment later : settings.typed()) {
+            for (Assignment later : ranked) {
                 if (!earlier.isOverride() && earlier.line() < later.line() && outranks(earlier, later)) {
                     warnings.add(settings.describe(
                             later.key(),

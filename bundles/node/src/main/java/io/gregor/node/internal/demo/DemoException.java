@@ -5,6 +5,6 @@ public final class DemoException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     DemoException(String message) {
-        super(message.replaceAll("\\s*\\R\\s*", " "));
+        super(message.replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " "));
     }
 }

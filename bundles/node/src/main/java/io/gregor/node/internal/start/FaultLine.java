@@ -52,7 +52,8 @@ final class FaultLine {
     private String compose(String what, @Nullable Throwable fault, SecretValues secrets) {
         String causes = secrets.hiddenIn(causes(what, fault));
         String advice = causes.isEmpty() ? "" : "; " + advice(causes);
-        return (secrets.hiddenIn(what) + causes.replaceFirst("\\.$", "") + advice).replaceAll("\\s*\\R\\s*", " ");
+        return (secrets.hiddenIn(what) + causes.replaceFirst("\\.$", "") + advice)
+                .replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
     }
 
     /** Leaves out exceptions that only wrap another, or that repeat what is already said. */
