@@ -10,6 +10,8 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The signature check that {@code gregor.plugin.truststore.location} configures. Immutable.
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param fault why the truststore is unusable, in which case no jar passes; otherwise empty
  */
 public record SignatureRule(JarCheck check, String fault) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SignatureRule.class);
+
     /**
      * Reads the settings and the store.
      *
@@ -51,13 +55,17 @@ public record SignatureRule(JarCheck check, String fault) {
                     Path.of(location),
                     type,
                     password == null ? null : password.value().toCharArray());
-            return new SignatureRule(new SignatureCheck(trusted, named), "");
+            return new SignatureRule(new SignatureCheck(trusted, named, SignatureRule::warn), "");
         } catch (IOException | GeneralSecurityException | RuntimeException unusable) {
             return faulty(named + " cannot be used as a store of certificates: " + unusable
                     + "; check that it is readable, and check "
                     + GregorConfigs.PLUGIN_TRUSTSTORE_TYPE_CONFIG + "=" + type + " and "
                     + GregorConfigs.PLUGIN_TRUSTSTORE_PASSWORD_CONFIG);
         }
+    }
+
+    private static void warn(String details) {
+        LOGGER.warn("a jar is accepted although its certificate is not for code signing: {}", details);
     }
 
     private static SignatureRule faulty(String fault) {

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Validates signers against the certificates of a truststore. Immutable. */
 final class TrustedSigners {
     private static final String TIME_STAMPING = "1.3.6.1.5.5.7.3.8";
+    private static final String CODE_SIGNING = "1.3.6.1.5.5.7.3.3";
+    private static final String ANY_USAGE = "2.5.29.37.0";
 
     private final Set<X509Certificate> certificates;
 
@@ -80,6 +82,16 @@ final class TrustedSigners {
                         && isAuthority(stamp.getSignerCertPath())
                         && trusts(
                                 signer.getSignerCertPath(), stamp.getTimestamp().toInstant()));
+    }
+
+    /** A certificate that names no usage is for all of them (RFC 5280). The JDK itself refuses a key that is not for signatures. */
+    static boolean isForCodeSigning(X509Certificate certificate) {
+        try {
+            List<String> usages = certificate.getExtendedKeyUsage();
+            return usages == null || usages.contains(CODE_SIGNING) || usages.contains(ANY_USAGE);
+        } catch (GeneralSecurityException malformed) {
+            return false;
+        }
     }
 
     /** The JDK verifies the signature of a timestamp, but not who made it. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SignatureRuleTest {
-    private static final String PASSWORD = "secret";
+    static final String PASSWORD = "secret";
 
     @TempDir
     static Path keys;
@@ -294,9 +294,13 @@ class SignatureRuleTest {
     }
 
     private static void keytool(String store, String... arguments) throws Exception {
+        keytool(keys.resolve(store), arguments);
+    }
+
+    static void keytool(Path store, String... arguments) throws Exception {
         List<String> command = tool("keytool");
         command.addAll(List.of(arguments));
-        command.addAll(List.of("-keystore", keys.resolve(store).toString(), "-storepass", PASSWORD));
+        command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD));
         run(command);
     }
 
@@ -312,11 +316,8 @@ class SignatureRuleTest {
     }
 
     private static void run(List<String> command) throws Exception {
-        Path reported = Files.createTempFile(keys, "said", "");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(reported.toFile())
-                .start();
-        assertThat(process.waitFor()).as(Files.readString(reported)).isZero();
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
     }
 }
