@@ -1,5 +1,6 @@
 package io.gregor.node;
 
+import io.gregor.internal.text.PrintableStream;
 import io.gregor.node.internal.check.CheckArguments;
 import io.gregor.node.internal.check.NodeCheck;
 import io.gregor.node.internal.config.InvalidSettingsException;
@@ -27,13 +28,15 @@ public final class CheckCommand {
             out.print(CheckArguments.USAGE);
             return 0;
         }
+        PrintStream errors = PrintableStream.ofMessages(err);
         try {
-            return new NodeCheck(CheckArguments.parse(args), home, environment, err).run(out);
+            return new NodeCheck(CheckArguments.parse(args), home, environment, errors)
+                    .run(PrintableStream.ofLines(out));
         } catch (InvalidSettingsException refused) {
-            err.println("gregor check: " + refused.getMessage());
+            errors.println("gregor check: " + refused.getMessage());
             return 2;
         } catch (RuntimeException fault) {
-            err.println("gregor check: " + fault);
+            errors.println("gregor check: " + fault);
             return 2;
         }
     }

@@ -103,7 +103,7 @@ public record AclCheck(
                 (isAllowed ? "allowed: " : "denied: ") + principal + " " + operation + " on "
                         + type.name().toLowerCase(Locale.ROOT) + ":" + name);
         PrincipalSpelling.problem(principal.toString()).ifPresent(problem -> lines.add("  " + problem));
-        return Details.message(String.join("\n", lines)).with("allowed", isAllowed);
+        return Details.message(lines).with("allowed", isAllowed);
     }
 
     private boolean isMeant(AccessControlEntry entry) {

@@ -89,8 +89,8 @@ public record JournalText(List<JournalEntry> entries) {
                 .add("who", "who", entry.who())
                 .add("source", "source", entry.source())
                 .add("scope", "scope", scope(entry))
-                .print("result  " + entry.result() + "\n\n" + changes.text())
-                .with("result", entry.result())
+                .add("result", "result", entry.result())
+                .printLines("\n" + changes.text())
                 .with("ofSettings", entry.isOfSettings())
                 .with("changes", changes);
     }

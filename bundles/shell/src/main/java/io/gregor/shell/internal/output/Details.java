@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One thing with named values: an object in JSON. Owned by the thread that runs the command. */
+/**
+ * One thing with named values: an object in JSON. All text is escaped, and so is a line break unless the method's name
+ * says "lines". Owned by the thread that runs the command.
+ */
 public final class Details implements Output {
     private final List<String> lines = new ArrayList<>();
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
@@ -28,6 +31,13 @@ public final class Details implements Output {
         return new Details().print(text).with("message", text);
     }
 
+    /** As {@link #message(String)}, in several lines. */
+    public static Details message(List<String> lines) {
+        Details details = new Details().with("message", String.join("\n", lines));
+        lines.forEach(details::print);
+        return details;
+    }
+
     /** Adds a value to both forms: with a label to the text, and with a name to JSON. */
     public Details add(String label, String name, @Nullable Object value) {
         return line(label, Cell.of(value).text()).with(name, value);
@@ -35,12 +45,18 @@ public final class Details implements Output {
 
     /** Adds a labelled line to the text. */
     public Details line(String label, String text) {
-        return print(label + " ".repeat(Math.max(0, labelWidth - label.length())) + "  " + Printable.of(text));
+        return print(label + " ".repeat(Math.max(0, labelWidth - label.length())) + "  " + text);
     }
 
-    /** Adds lines to the text. */
+    /** Adds one line to the text. */
     public Details print(String text) {
-        lines.add(text);
+        lines.add(Printable.of(text));
+        return this;
+    }
+
+    /** Adds a text whose line breaks are the node's own, such as that of a table. */
+    public Details printLines(String text) {
+        lines.add(Printable.lines(text));
         return this;
     }
 
@@ -52,7 +68,7 @@ public final class Details implements Output {
 
     /** Adds {@link #notes}. */
     public Details withNotes(List<String> more) {
-        notes.addAll(more);
+        more.forEach(note -> notes.add(Printable.of(note)));
         return this;
     }
 

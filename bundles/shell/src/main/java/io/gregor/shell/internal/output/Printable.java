@@ -1,31 +1,16 @@
 package io.gregor.shell.internal.output;
 
-/** Keeps text that clients have chosen, such as a group id or a record, from steering the terminal. Immutable. */
+/** The escapes of {@link io.gregor.internal.text.Printable}, for a command that composes lines itself. Immutable. */
 public final class Printable {
     private Printable() {}
 
-    /** Replaces control characters, line breaks and changes of the writing direction with escapes. */
+    /** The text as one line that cannot steer the terminal. */
     public static String of(String text) {
-        if (text.chars().noneMatch(Printable::isControl)) {
-            return text;
-        }
-        StringBuilder out = new StringBuilder();
-        text.chars().forEach(letter -> out.append(isControl(letter) ? escape(letter) : Character.toString(letter)));
-        return out.toString();
+        return io.gregor.internal.text.Printable.of(text);
     }
 
-    private static boolean isControl(int letter) {
-        return Character.isISOControl(letter)
-                || (letter >= 0x2028 && letter <= 0x202e)
-                || (letter >= 0x2066 && letter <= 0x2069);
-    }
-
-    private static String escape(int letter) {
-        return switch (letter) {
-            case '\n' -> "\\n";
-            case '\r' -> "\\r";
-            case '\t' -> "\\t";
-            default -> String.format(letter < 0x80 ? "\\x%02x" : "\\u%04x", letter);
-        };
+    /** As {@link #of}, but keeps line feeds and tabs. */
+    static String lines(String text) {
+        return io.gregor.internal.text.Printable.lines(text);
     }
 }

@@ -76,24 +76,24 @@ public final class Table implements Output {
 
     /** Appends a text to the last line of the table. Returns this table. */
     public Table withFooter(String text) {
-        footer = text;
+        footer = Printable.lines(text);
         return this;
     }
 
     /** Sets the {@link #notes}, which the footer should have too. Returns this table. */
     public Table withNotes(List<String> lines) {
-        notes = lines;
+        notes = lines.stream().map(Printable::of).toList();
         return this;
     }
 
     /** Sets the {@link #notes}, and makes them the footer. Returns this table. */
     public Table withNotesBelow(List<String> lines) {
-        return withNotes(lines).withFooter(lines.isEmpty() ? "" : "\n\n" + String.join("\n", lines));
+        return withNotes(lines).withFooter(lines.isEmpty() ? "" : "\n\n" + String.join("\n", notes));
     }
 
     /** Sets a text that replaces a table without rows. Returns this table. */
     public Table ifEmpty(String text) {
-        textIfEmpty = text;
+        textIfEmpty = Printable.of(text);
         return this;
     }
 
@@ -172,7 +172,8 @@ public final class Table implements Output {
 
     /** The test that {@link #matching} applies to each row. */
     public Predicate<Row> filter(List<String> filters) {
-        return filters.stream().map(this::predicate).reduce(row -> true, Predicate::and);
+        List<Predicate<Row>> all = filters.stream().map(this::predicate).toList();
+        return row -> all.stream().allMatch(one -> one.test(row));
     }
 
     private Predicate<Row> predicate(String filter) {
