@@ -17,7 +17,7 @@ class GrowthTest {
 
     @Test
     void findsQuadraticTime() {
-        assertThatThrownBy(() -> letters.check(input -> burn((long) input.length() * input.length() / 20)))
+        assertThatThrownBy(() -> letters.check(input -> burn((long) input.length() * input.length() / 10)))
                 .hasMessageContaining("more than twenty times as long: frame='<run>' piece='a'");
     }
 
