@@ -37,7 +37,7 @@ class UsersTextIsEscapedIT {
                 .untilAsserted(() -> assertThat(node.logText()).contains(ESCAPED));
         assertThat(node.logText() + node.consoleText() + node.wholeLog("gregor-audit.log"))
                 .doesNotContain("\u001b", "\nforged");
-        assertThat(node.shell("felix:headers 'bold\u001b[1m'").output())
+        assertThat(node.shell("plugin:show 'bold\u001b[1m'").output())
                 .contains("bold\\x1b[1m")
                 .doesNotContain("\u001b");
     }
