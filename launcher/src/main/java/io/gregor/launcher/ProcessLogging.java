@@ -60,6 +60,7 @@ final class ProcessLogging {
     void follow(Path file, LogOutput output, PrintStream console) {
         LogbackFile followed = new LogbackFile(context, file, operator, () -> {
             output.applyTo(context, console);
+            PrintableEncoder.applyTo(context);
             RepeatedLines.applyTo(context);
         });
         followed.start();

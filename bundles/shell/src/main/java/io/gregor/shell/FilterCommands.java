@@ -89,7 +89,7 @@ public final class FilterCommands {
                     .forEach(known::add);
         });
         if (!done.isEmpty()) {
-            return Details.message(String.join("\n", done));
+            return Details.message(done);
         }
         throw new IllegalArgumentException(
                 known.isEmpty()

@@ -56,7 +56,9 @@ public final class LossCommands {
             return Details.message("no replica of this broker waits for a decision");
         }
         if (!words.has("--with-loss")) {
-            return Details.message("nothing was changed\n" + lines(chosen) + CONSEQUENCES);
+            return Details.message(("nothing was changed\n" + lines(chosen) + CONSEQUENCES)
+                    .lines()
+                    .toList());
         }
         present.accept(
                 chosen.stream().map(Replica::id).toList(), Caller.of(session).user());

@@ -57,7 +57,7 @@ public final class ReloadCommands {
         Details details = describe(result, isDryRun);
         String report = waiter.until(result.outcome().after(), LATE);
         if (!report.isEmpty()) {
-            details.print(report);
+            details.printLines(report);
         }
         Supplier<String> logs = logging;
         try {

@@ -60,7 +60,8 @@ public final class RolloutCommands {
 
     @Descriptor("ends the rollout in progress, from any broker; all nodes go back")
     public Details abort(CommandSession session) {
-        return Details.message(present().abort(Caller.of(session).user()));
+        return Details.message(
+                present().abort(Caller.of(session).user()).lines().toList());
     }
 
     /** Runs a rollout and prints its progress. */

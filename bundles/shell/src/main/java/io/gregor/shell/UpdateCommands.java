@@ -91,7 +91,7 @@ public final class UpdateCommands {
         Table table = new Table("NODE", "RUNNING", "PREVIOUS", "STATE");
         nodes.forEach(one -> table.add(
                 one.node(), Cell.orNone(one.running()), Cell.orNone(one.previous()), Cell.orNone(one.state())));
-        Details details = new Details().print(table.text()).with("nodes", table.data());
+        Details details = new Details().printLines(table.text()).with("nodes", table.data());
         long versions = nodes.stream()
                 .map(NodeRelease::running)
                 .filter(version -> !version.isEmpty())

@@ -59,7 +59,7 @@ public final class ChangeProgress {
 
     private static Details result(Preview changed, @Nullable Long number, boolean isDryRun, String message) {
         return new Details()
-                .print(changed.text().isEmpty() ? message : changed.text() + "\n" + message)
+                .printLines(changed.text().isEmpty() ? message : changed.text() + "\n" + message)
                 .with("change", number)
                 .with("dryRun", isDryRun)
                 .with("changes", changed.changes())

@@ -1,12 +1,12 @@
 package io.gregor.shell.internal;
 
+import io.gregor.internal.text.PrintableStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,8 +66,8 @@ public final class CommandRunner implements CommandLine {
 
     private int run(Call call, Caller caller, OutputStream output, OutputStream errors) {
         WatchedOutput watched = new WatchedOutput(errors);
-        try (PrintStream out = new PrintStream(output, false, StandardCharsets.UTF_8);
-                PrintStream err = new PrintStream(watched, false, StandardCharsets.UTF_8);
+        try (PrintStream out = PrintableStream.ofLines(output);
+                PrintStream err = PrintableStream.ofMessages(watched);
                 CommandSession session = processor.createSession(InputStream.nullInputStream(), out, err)) {
             session.put("SCOPE", NO_SCOPE);
             session.put(CommandSession.OPTION_NO_GLOB, true);

@@ -76,7 +76,7 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         }
         List<Details> versions = found.stream().map(this::details).toList();
         return new Details()
-                .print(versions.stream().map(Details::text).collect(Collectors.joining("\n\n")))
+                .printLines(versions.stream().map(Details::text).collect(Collectors.joining("\n\n")))
                 .with("name", found.get(0).name())
                 .with("versions", versions);
     }
@@ -95,7 +95,7 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         lines(details, "filters", filtersOf(plugin));
         lines(details, "trial", plugin.trial());
         Table accounts = accounts(plugin);
-        return details.print(plugin.accounts().isEmpty() ? "" : "\n" + accounts.text())
+        return details.printLines(plugin.accounts().isEmpty() ? "" : "\n" + accounts.text())
                 .with("reason", Cell.orNone(plugin.reason()))
                 .with("services", plugin.services())
                 .with("filters", filtersOf(plugin))

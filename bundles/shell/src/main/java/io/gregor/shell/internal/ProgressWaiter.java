@@ -72,6 +72,6 @@ public final class ProgressWaiter {
     }
 
     static String oneLine(String text) {
-        return text.strip().replaceAll("\\s*\\R\\s*", "; ");
+        return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", "; ");
     }
 }

@@ -21,7 +21,7 @@ public final class TuningTable {
     public static Details of(SortedMap<String, RoleLoad> byRole) {
         Table all = table();
         byRole.forEach((role, readings) -> addRole(all, role, readings));
-        Details details = new Details().print(all.text() + "\n");
+        Details details = new Details().printLines(all.text() + "\n");
         List<Details> roles = new ArrayList<>();
         byRole.forEach((role, readings) -> {
             Diagnosis diagnosis = Diagnosis.of(readings);

@@ -1,5 +1,6 @@
 package io.gregor.console.internal.web;
 
+import static io.gregor.testing.Growth.RUN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +19,7 @@ import io.gregor.internal.shell.Commands;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.Fuzzer;
+import io.gregor.testing.Growth;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -134,6 +136,15 @@ class RoutesFuzzTest {
                         (input, outcome) -> assertThat(outcome.words())
                                 .noneMatch(word -> word.contains("${"))
                                 .noneMatch(word -> word.matches("(?s)(--set=)?[^=]*(\\.class|metric\\.reporters)=.*")));
+    }
+
+    @Test
+    void bodiesAndHeadersTakeLinearTime() {
+        Growth.in(RUN, "{\"arguments\":[\"" + RUN + "\"]}", "{\"arguments\":[" + RUN + "\"a\"]}")
+                .repeatingOnly("a", " ", "[", "{\"a\":", "\"a=b\",", "${", ".class")
+                .check(body -> respond("POST /api/config/set" + HEADERS, body.getBytes(UTF_8)));
+        Growth.in("GET /api/topic/list\nHost:" + RUN, "GET /api/topic/list\nHost:node\nOrigin:" + RUN)
+                .check(head -> respond(head, new byte[0]));
     }
 
     private static void assertResponded(Outcome outcome) throws IOException {

@@ -77,7 +77,7 @@ final class FileDifferences {
         if (!isDirectory && !OF_STORE.matcher(key).matches()) {
             return;
         }
-        List<String> paths = isDirectory ? List.of(value.split("\\s*,\\s*")) : List.of(value);
+        List<String> paths = isDirectory ? List.of(value.split("(?:(?<!\\s)\\s+)?,\\s*")) : List.of(value);
         // The rules of a start explain quotes, variables and the like.
         if (paths.stream().noneMatch(path -> path.matches("[\\p{L}\\w.].*"))
                 || (isDirectory && kafkaDirectory.equals(home))) {

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class NamedPlugins {
     private static final Pattern NAMES_CLASSES = Pattern.compile(
             "(?!rsm\\.|rlmm\\.|group\\.share\\.(persister|dlq)).*\\.(class|class\\.name|assignors)|metric\\.reporters|security\\.providers");
-    private static final Pattern CLASS_NAME = Pattern.compile("(?:[\\w$]+\\.)+[\\w$]+");
+    private static final Pattern CLASS_NAME = Pattern.compile("(?:[\\w$]++\\.)++[\\w$]++");
     private static final Pattern LOGIN_MODULE =
-            Pattern.compile("(?im)(?:^|[{;])\\s*(" + CLASS_NAME + ")\\s+(required|requisite|sufficient|optional)\\b");
-    private static final Pattern SERVER_SECTION = Pattern.compile("(?s)KafkaServer\\s*\\{.*?}\\s*;");
+            Pattern.compile("(?im)(?:^|[{;])\\h*+(" + CLASS_NAME + ")\\s+(required|requisite|sufficient|optional)\\b");
+    private static final Pattern SERVER_SECTION = Pattern.compile("(?s)KafkaServer\\s*\\{.*?(?:}\\s*;|\\z)");
     private static final String MANUAL = " (docs/kafka-plugins.md)";
 
     private final Jars deployed;
@@ -59,7 +59,7 @@ final class NamedPlugins {
     /** Whether the login modules of the broker's sections in a JAAS file can be used. */
     boolean checkJaas(Path file) {
         try {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1).replaceAll("(?s)/\\*.*?\\*/", "");
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1).replaceAll("(?s)/\\*.*?(?:\\*/|\\z)", "");
             boolean areUsable = true;
             for (String name : SERVER_SECTION
                     .matcher(text)

@@ -36,11 +36,11 @@ public final class KnownKeys {
             StandardAuthorizer.ALLOW_EVERYONE_IF_NO_ACL_IS_FOUND_CONFIG);
     private static final List<String> OTHERS_NAMESPACES =
             List.of("metrics.context.", "config.providers.", "rsm.config.", "rlmm.config.");
-    private static final Pattern PLUGIN_PREFIX = Pattern.compile("([a-z0-9_-]+\\.)+");
+    private static final Pattern PLUGIN_PREFIX = Pattern.compile("(?:[a-z0-9_-]++\\.)++");
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.([^.]+)\\.(.+)");
 
     /** Anything else may be a line of a private key or of a password whose previous line lacks its backslash. */
-    private static final Pattern PLAIN_KEY = Pattern.compile(".*[._].*|[a-z-]+|\\[.*]");
+    private static final Pattern PLAIN_KEY = Pattern.compile("(?>.*?[._]).*|[a-z-]+|\\[.*]");
 
     private KnownKeys() {}
 

@@ -38,6 +38,7 @@ public final class Settings {
     /** The lines of the file and then the overrides, including those that a later one replaces. */
     private final List<Assignment> assignments;
 
+    private final Map<String, Assignment> lastByKey = new HashMap<>();
     private final Map<String, String> values;
     /** The origins of the keys that do not come from the file. */
     private final Map<String, String> origins;
@@ -54,6 +55,7 @@ public final class Settings {
             Map<String, String> provided) {
         this.file = file;
         this.assignments = List.copyOf(assignments);
+        assignments.forEach(one -> lastByKey.put(one.key(), one));
         this.values = Map.copyOf(values);
         this.origins = Map.copyOf(origins);
         this.provided = Map.copyOf(provided);
@@ -267,7 +269,7 @@ public final class Settings {
         if (!isSet(key) || isDynamic(key)) {
             return Optional.empty();
         }
-        return assignments.stream().filter(one -> one.key().equals(key)).reduce((earlier, later) -> later);
+        return Optional.ofNullable(lastByKey.get(key));
     }
 
     /** Returns the synonym that is in effect, or the key itself if none is set. */
@@ -298,11 +300,12 @@ public final class Settings {
 
     /** If a default contradicts a setting that the claim names, the operator needs the place of that setting. */
     private String describe(String key, @Nullable Object effective, String claim) {
-        String others = keys().stream()
-                .filter(other -> !isSet(key) && claim.contains(" " + other + "="))
-                .sorted()
-                .map(other -> "; " + other + ": " + place(other))
-                .collect(Collectors.joining());
+        String others = (isSet(key) ? Set.<String>of() : keys())
+                .stream()
+                        .filter(other -> claim.contains(" " + other + "="))
+                        .sorted()
+                        .map(other -> "; " + other + ": " + place(other))
+                        .collect(Collectors.joining());
         return oneLine(assignment(key, effective) + " " + claim + " (" + place(key) + others + ")");
     }
 

@@ -15,10 +15,10 @@ import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
  * quotes a secret. Immutable.
  */
 final class ValueMistakes {
-    private static final Pattern QUOTED = Pattern.compile("^[\"'`“„‘]|,\\s*[\"'“„‘][^\"']*[\"'”“’]\\s*(,|$)");
+    private static final Pattern QUOTED = Pattern.compile("^[\"'`“„‘]|,\\s*[\"'“„‘][^\"'“„‘]*[\"'”“’]\\s*(,|$)");
     private static final Pattern COMMENT = Pattern.compile("\\s(#|//|;\\s)|^#\\s");
     private static final Pattern VARIABLE =
-            Pattern.compile("\\$\\{[A-Z_a-z][\\w.]*}|\\$\\(|(^|[/,@:])\\$[A-Z_a-z]|%[A-Z_]{3,}%|\\{\\{.*}}");
+            Pattern.compile("\\$\\{[A-Z_a-z][\\w.]*}|\\$\\(|(^|[/,@:])\\$[A-Z_a-z]|%[A-Z_]{3,}%|\\{\\{[^{]*}}");
     private static final Pattern TILDE = Pattern.compile("(^|,)\\s*~");
     private static final Pattern DRIVE = Pattern.compile("(^|,)\\s*[A-Za-z]:[/\\\\]");
     private static final Pattern LOOKALIKE = Pattern.compile("[\\p{Cf}\\p{Z}\\x{FF01}-\\x{FF5E}\\x{2212}&&[^ ]]");
@@ -26,7 +26,7 @@ final class ValueMistakes {
     private static final Pattern BRACKETS = Pattern.compile("^\\[.*]$");
     private static final Pattern BETWEEN_ENTRIES = Pattern.compile("[;|]|[^\\s,:]\\s+[^\\s,:]");
     private static final Pattern BETWEEN_PATHS = Pattern.compile("[;|]|:/|[^\\s,]\\s+\\.{0,2}/");
-    private static final Pattern BETWEEN_USERS = Pattern.compile("[^;\\s][,\\s]+User:");
+    private static final Pattern BETWEEN_USERS = Pattern.compile("[^;,\\s][,\\s]+User:");
     private static final Pattern TERMINATOR = Pattern.compile("[,;]$");
     private static final Pattern CONTINUATION = Pattern.compile("\n\\s*([\\w.-]+)\\s*=");
 

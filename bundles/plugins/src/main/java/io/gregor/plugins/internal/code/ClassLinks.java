@@ -22,7 +22,8 @@ import org.osgi.framework.wiring.BundleWiring;
  */
 final class ClassLinks {
     /** As a class file's constants and descriptors spell it. A match that is no class is not found, without harm. */
-    private static final Pattern CLASS_NAME = Pattern.compile("(?:io|org|com|javax?)(?:/[a-z]\\w*)+/[A-Z][\\w$]*");
+    private static final Pattern CLASS_NAME =
+            Pattern.compile("(?:io|org|com|javax?)(?:/[a-z]\\w{0,99}+){1,20}+/[A-Z][\\w$]*");
 
     private static final Set<BundleWiring> DONE =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));

@@ -11,7 +11,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /** A class outside of Kafka's libraries, and the key that names it. Immutable. */
 public record ConfiguredClass(String key, String className) {
-    private static final String CLASS = "([\\w$]++(?:\\.[\\w$]++)++)";
+    private static final String CLASS = "(?<![\\w$])([\\w$]++(?:\\.[\\w$]++)++)";
     private static final Pattern NAMES_CLASSES =
             Pattern.compile(".*\\.(class|class\\.name|assignors|reporters)|security\\.providers");
     private static final Pattern IN_LIST = Pattern.compile(CLASS);

@@ -74,11 +74,20 @@ final class SameCode {
 
     private static List<String> entries(JarFile jar) {
         return jar.stream()
-                .filter(entry -> !entry.isDirectory())
+                .filter(entry -> !entry.isDirectory() || hasContent(jar, entry))
                 .map(JarEntry::getName)
                 .filter(name -> !NO_CODE.matcher(name).matches())
                 .sorted()
                 .toList();
+    }
+
+    /** Content in a directory entry is a change, so that the signature check sees it. */
+    private static boolean hasContent(JarFile jar, JarEntry directory) {
+        try (InputStream in = jar.getInputStream(directory)) {
+            return in.read() >= 0;
+        } catch (IOException damaged) {
+            return true;
+        }
     }
 
     private static byte[] read(JarFile jar, String name) throws IOException {

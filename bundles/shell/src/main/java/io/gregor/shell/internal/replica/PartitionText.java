@@ -151,7 +151,7 @@ public final class PartitionText {
                                 .toList(),
                         unanswered);
         return new Details()
-                .print(text)
+                .printLines(text)
                 .with("topic", partition.partition().topic())
                 .with("partition", partition.partition().partition())
                 .with("state", Cells.name(partition.state()))

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ListenerClasses implements PreparedChange {
     private static final Logger LOGGER = LoggerFactory.getLogger(ListenerClasses.class);
-    private static final Pattern OF_LISTENER = Pattern.compile("(.*\\.)?(sasl|ssl|principal)\\..*");
+    private static final Pattern OF_LISTENER = Pattern.compile("(?s)(.*\\.)?(sasl|ssl|principal)\\..*");
 
     private final Listener listener;
     private final Listener.Setup before;
