@@ -132,6 +132,11 @@ class DirectoryMovesTest {
     @Test
     void theControllerLearnsThatThePartitionIsStillInAFailedSource() {
         Uuid source = broker.directoryId(from);
+        // while the first assignment waited for its response, the move's would wait too and be replaced
+        await().until(() -> {
+            confirmAll();
+            return sent.contains(source);
+        });
         alter(HERE, to);
         broker.sent(AssignReplicasToDirsRequest.class);
         await().until(() -> state().equals("ASSIGNING"));
