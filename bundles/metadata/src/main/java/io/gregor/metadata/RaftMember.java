@@ -199,6 +199,16 @@ public final class RaftMember implements QuorumMember {
         });
     }
 
+    @Override
+    public Optional<String> obstacle() {
+        return Optional.ofNullable(raft).flatMap(RaftNode::obstacle);
+    }
+
+    @Override
+    public Optional<String> missingVote() {
+        return Optional.ofNullable(raft).flatMap(RaftNode::missingVote);
+    }
+
     private void setEndpoints(Collection<Endpoint> advertised) {
         endpoints.set(advertised);
         VoterAddress own = address;

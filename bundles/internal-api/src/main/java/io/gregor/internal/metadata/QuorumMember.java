@@ -1,6 +1,7 @@
 package io.gregor.internal.metadata;
 
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Endpoint;
 
@@ -24,4 +25,10 @@ public interface QuorumMember {
      *     and on an observer. After the timeout it fails, and the bound listeners are advertised again
      */
     CompletableFuture<Void> advertise(Collection<Endpoint> advertised, long timeoutMs);
+
+    /** A known mistake that may keep this node from its quorum, as a line with the way out. It names addresses. */
+    Optional<String> obstacle();
+
+    /** If this controller has caught up and is no voter: a line with the reason and the way out. It names addresses. */
+    Optional<String> missingVote();
 }

@@ -116,22 +116,23 @@ final class OwnQuorum {
         } else if (request instanceof VoteRequestData vote && isOfThisCluster(vote.clusterId())) {
             return admits(vote.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> new Call(partition.replicaId(), partition.voterDirectoryId()))
+                    .map(partition -> new Call(partition.replicaId(), vote.voterId(), partition.voterDirectoryId()))
                     .findFirst());
         } else if (request instanceof BeginQuorumEpochRequestData begin && isOfThisCluster(begin.clusterId())) {
             return admits(begin.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
-                    .map(partition -> new Call(partition.leaderId(), partition.voterDirectoryId()))
+                    .map(partition -> new Call(partition.leaderId(), begin.voterId(), partition.voterDirectoryId()))
                     .findFirst());
         }
         return true;
     }
 
-    /** Who calls, and which directory it expects the voter to have. */
-    private record Call(int controllerId, Uuid voterDirectoryId) {}
+    /** Who calls, and which id and directory it expects the voter to have. */
+    private record Call(int controllerId, int voterId, Uuid voterDirectoryId) {}
 
     private boolean admits(Optional<Call> call) {
         if (call.isEmpty() || call.get().voterDirectoryId().equals(identity.metadataDirectoryId()) || !isOnlyVoter()) {
+            call.ifPresent(this::checkVoterId);
             return true;
         }
         once(
@@ -143,6 +144,21 @@ final class OwnQuorum {
         return false;
     }
 
+    /** Only for static voters, which have no directory id. This node's own file has had its warning. */
+    private void checkVoterId(Call call) {
+        if (call.voterId() >= 0
+                && call.voterId() != config.nodeId()
+                && call.controllerId() != config.nodeId()
+                && call.voterDirectoryId().equals(Uuid.ZERO_UUID)) {
+            once(
+                    "voter id",
+                    reports.error(),
+                    "controller=" + call.controllerId() + " calls voter=" + call.voterId() + " and reaches node.id="
+                            + config.nodeId() + ": in its controller.quorum.voters, give each voter the host and port"
+                            + " of its own controller listener");
+        }
+    }
+
     /** Raft refuses a request of another cluster, but only the sender would log that. */
     private boolean isOfThisCluster(@Nullable String clusterId) {
         boolean isOwn = clusterId().equals(clusterId);
@@ -151,8 +167,8 @@ final class OwnQuorum {
                     "cluster",
                     reports.error(),
                     "a node of another quorum takes this node for its controller: it has cluster.id=" + clusterId
-                            + " and this node has cluster.id=" + clusterId() + "; correct that node's settings or, if"
-                            + " this node was installed anew, stop it and give it its old disk; see docs/controllers.md");
+                            + " and this node has cluster.id=" + clusterId() + "; correct that node's settings, or"
+                            + " format it with this id if it is new; if this node was installed anew, stop it and give it its old disk; see docs/controllers.md");
         }
         return isOwn;
     }

@@ -16,8 +16,11 @@ final class RaftChannel {
 
     private RaftChannel() {}
 
+    /** A channel, and the client that it polls. */
+    record Opened(KafkaNetworkChannel channel, OutgoingClient client) {}
+
     /** The channel, not started; its thread's name begins with the prefix. */
-    static KafkaNetworkChannel open(OutgoingSecurity security, Metrics metrics, LogContext log, String threadPrefix) {
+    static Opened open(OutgoingSecurity security, Metrics metrics, LogContext log, String threadPrefix) {
         AbstractKafkaConfig config = security.settings().config().values();
         int requestTimeoutMs = new QuorumConfig(config).requestTimeoutMs();
         ClientSettings settings = new ClientSettings(
@@ -33,11 +36,10 @@ final class RaftChannel {
                 MemoryPool.NONE,
                 true);
         security.load(security.settings().protocol());
-        return new KafkaNetworkChannel(
-                Time.SYSTEM,
-                new ListenerName(config.controllerListenerNames().get(0)),
-                new OutgoingClient(security, Destinations.UNREGISTERED, settings),
-                requestTimeoutMs,
-                threadPrefix);
+        OutgoingClient client = new OutgoingClient(security, Destinations.UNREGISTERED, settings);
+        ListenerName listener =
+                new ListenerName(config.controllerListenerNames().get(0));
+        return new Opened(
+                new KafkaNetworkChannel(Time.SYSTEM, listener, client, requestTimeoutMs, threadPrefix), client);
     }
 }

@@ -30,15 +30,20 @@ final class RaftNetwork implements NetworkChannel {
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     /** Starts the channel's thread. Closing it closes {@code security} too. */
-    RaftNetwork(KafkaNetworkChannel kafka, RaftLog log, OwnQuorum quorum, OutgoingSecurity security) {
-        this.kafka = kafka;
+    RaftNetwork(
+            RaftChannel.Opened opened,
+            RaftLog log,
+            OwnQuorum quorum,
+            ServerCheck.Self self,
+            OutgoingSecurity security) {
+        this.kafka = opened.channel();
         this.checked = new LeaderCheck(kafka, log, quorum, Time.SYSTEM);
-        this.channel = new BootstrapFallback(checked, quorum::voters);
+        this.channel = new BootstrapFallback(new ServerCheck(checked, opened.client()::versions, self), quorum::voters);
         this.security = security;
         kafka.start();
     }
 
-    /** The same channel without substitutes for bootstrap servers. */
+    /** The same channel without substitutes for bootstrap servers, and with the responses of other clusters. */
     NetworkChannel direct() {
         return checked;
     }

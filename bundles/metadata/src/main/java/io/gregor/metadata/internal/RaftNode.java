@@ -9,6 +9,9 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.TicklessTimer;
 import io.gregor.internal.storage.DiskAccess;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.metadata.internal.mistake.Member;
+import io.gregor.metadata.internal.mistake.OwnVote;
+import io.gregor.metadata.internal.mistake.WrongServers;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -61,6 +64,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final VoterAddress address;
     private final OwnQuorum quorum;
+    private final ServerCheck.Self member;
     private final RivalSearch rivals;
     private final CommittedOffset committed;
 
@@ -84,6 +88,13 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         this.logContext = new LogContext("[RaftManager id=" + config.nodeId() + "] ");
         this.threadPrefix = "kafka-" + config.nodeId() + "-raft";
         quorum = new OwnQuorum(config, identity, this::voters, new OwnQuorum.Reports(LOGGER::error, this::end));
+        Member own = new Member(config, identity, this::voters, LOGGER::error, this::end);
+        member = new ServerCheck.Self(
+                config.nodeId(),
+                identity.clusterId(),
+                this::epoch,
+                new WrongServers(own, this::hasMetadata, left.isEmpty()),
+                new OwnVote(own));
         state = left.orElseGet(() -> build(identity, endpoints));
         client = state.driver().client();
         Relay<NetworkChannel> network = state.relays().network();
@@ -130,7 +141,8 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     }
 
     private RaftNetwork openNetwork(RaftLog log) {
-        return new RaftNetwork(RaftChannel.open(security, metrics, logContext, threadPrefix), log, quorum, security);
+        return new RaftNetwork(
+                RaftChannel.open(security, metrics, logContext, threadPrefix), log, quorum, member, security);
     }
 
     private void afterPoll(RaftPacing pacing) {
@@ -149,6 +161,24 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
 
     private VoterSet voters() {
         return RaftInternals.voters(client);
+    }
+
+    private int epoch() {
+        return client.leaderAndEpoch().epoch();
+    }
+
+    private boolean hasMetadata() {
+        return raftLog().endOffset().offset() > 0;
+    }
+
+    /** A mistake that may keep this node from its quorum. */
+    public Optional<String> obstacle() {
+        return member.servers().obstacle();
+    }
+
+    /** Why this controller does not vote. */
+    public Optional<String> missingVote() {
+        return member.vote().missing();
     }
 
     /** This node's entry in the voter set. Use it after {@link #start}. */
@@ -187,9 +217,10 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         } catch (UncheckedIOException | KafkaStorageException | InternalError fault) {
             throw DiskAccess.explain(folder, fault);
         }
-        if (raftLog().endOffset().offset() == 0 && quorum.isOnlyVoter()) {
+        if (!hasMetadata() && quorum.isOnlyVoter()) {
             rivals.requireNone(config.metadataLogDir());
         }
+        member.servers().checkInitialVoters();
         state.driver().start();
     }
 

@@ -18,6 +18,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -239,6 +240,16 @@ class LeaderCheckTest implements NetworkChannel {
         assertThat(errors).isEmpty();
         quorum.admits(vote("old", Uuid.ZERO_UUID));
         assertThat(errors).singleElement().asString().contains("cluster.id=old", "installed anew");
+    }
+
+    @Test
+    void aVoterReportsOnceThatItIsCalledUnderAnotherId() {
+        configure("1@self.invalid:9093,100@leader.invalid:9093", "");
+        ApiMessage misdirected = ((VoteRequestData) vote("cluster", Uuid.ZERO_UUID)).setVoterId(2);
+
+        assertThat(List.of(quorum.admits(misdirected), quorum.admits(misdirected)))
+                .containsOnly(true);
+        assertThat(errors).singleElement().asString().contains("calls voter=2 and reaches node.id=1");
     }
 
     private static ApiMessage vote(String clusterId, Uuid directory) {
