@@ -43,6 +43,7 @@ final class ControllerRegistrar implements AutoCloseable {
     private final RegistrationChannel channel;
     private final ControllerRegistrationManager kafka;
     private final RegistrationWatch watch;
+    private final TwinWatch twins;
     private final DeferredRegistration<ListenerRegistrar> registrar;
 
     /**
@@ -78,6 +79,9 @@ final class ControllerRegistrar implements AutoCloseable {
                 incarnationId,
                 listeners);
         watch = new RegistrationWatch(nodeId, incarnationId);
+        twins = new TwinWatch(nodeId, incarnationId, LOGGER::error, line -> {
+            var unused = dependencies.health().fatalController().handleFault(line);
+        });
         // The old port stays open until the voter set has the new one too.
         Reregistration.Watch known = (wanted, timeoutMs) -> watch.registered(wanted, timeoutMs)
                 .thenCompose(registered ->
@@ -88,7 +92,7 @@ final class ControllerRegistrar implements AutoCloseable {
 
     /** Returns the publishers to install. The first one shuts the channel down when it is removed from the feed. */
     List<MetadataPublisher> publishers() {
-        return List.of(kafka, watch);
+        return List.of(kafka, watch, twins);
     }
 
     /** Starts to register. The ListenerRegistrar service appears once the registration is in the metadata. */
