@@ -5,6 +5,7 @@ import io.gregor.broker.internal.MetadataBarrier;
 import io.gregor.broker.internal.ProducerIdBlocks;
 import io.gregor.broker.internal.QuorumHighWatermark;
 import io.gregor.broker.internal.ServedMetadataImage;
+import io.gregor.broker.internal.SharedAddresses;
 import io.gregor.broker.internal.TopicCreation;
 import io.gregor.internal.broker.AutoTopicCreation;
 import io.gregor.internal.broker.ControlledShutdown;
@@ -115,7 +116,9 @@ public final class BrokerServer {
                 nodeId, new KRaftMetadataCache(nodeId, () -> raft.client().kraftVersion()), logs.scheduler());
         this.publishers = List.of(
                 new PublisherInstallation(feed, served),
-                new PublisherInstallation(feed, new BrokerRegistrationTracker(nodeId, registration::resend)));
+                new PublisherInstallation(feed, new BrokerRegistrationTracker(nodeId, registration::resend)),
+                new PublisherInstallation(
+                        feed, new SharedAddresses(config, registration::epoch, LOGGER::warn, Time.SYSTEM)));
         this.barrier =
                 new MetadataBarrier(served, new QuorumHighWatermark(nodeId, raft.client(), channel, served)::read);
         this.forwarding = new ControllerForwarding(channel, barrier, metrics, Time.SYSTEM);

@@ -1,6 +1,7 @@
 package io.gregor.broker;
 
 import io.gregor.broker.internal.BrokerRegistrationRewriter;
+import io.gregor.broker.internal.RegistrationRefusals;
 import io.gregor.internal.broker.BrokerRegistered;
 import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.handover.Handover;
@@ -10,6 +11,7 @@ import io.gregor.internal.handover.Relay;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
+import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
@@ -54,6 +56,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
@@ -97,6 +100,7 @@ public final class Registration {
     private final BrokerLifecycleManager lifecycle;
     private final LogDirectories directories;
     private final KRaftMetadataCache applied;
+    private final RegistrationRefusals refusals;
     private final RegistrationChannel channel;
     private final DeferredRegistration<BrokerRegistered> marker;
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
@@ -108,6 +112,9 @@ public final class Registration {
     private volatile boolean isRegistered;
     private volatile boolean isStopping;
     private volatile boolean hasServed;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable QuorumMember quorum;
 
     /** Builds the parts. */
     @Activate
@@ -123,7 +130,6 @@ public final class Registration {
             throws InterruptedException {
         this.identity = identity;
         this.faults = faults;
-
         this.values = config.values();
         this.directories = directories;
         this.applied = applied;
@@ -136,8 +142,10 @@ public final class Registration {
                         () -> areCordonedDirectoriesKnown(applied),
                         before.map(Calls::areCordonedDirectoriesKnown)),
                 Relay.of(Supplier.class, feed::lastAppliedOffset, before.map(Calls::lastAppliedOffset)));
+        this.refusals =
+                new RegistrationRefusals(config, () -> applied.currentImage().cluster(), LOGGER::error, Time.SYSTEM);
         Supplier<NodeToControllerChannelManager> heartbeats =
-                () -> channels.channel("heartbeat", values.brokerHeartbeatIntervalMs());
+                () -> refusals.watch(channels.channel("heartbeat", values.brokerHeartbeatIntervalMs()));
         BrokerRegistrationRewriter rewriter = new BrokerRegistrationRewriter(
                 () -> directories.ids().values(), () -> registeredDirectories(applied, config.nodeId()));
         this.channel = left.map(RegistrationState::channel)
@@ -326,10 +334,8 @@ public final class Registration {
             return;
         }
         if (!isStopping) {
-            faults.refuseStart("broker could not be registered with the controllers in "
-                    + KRaftConfigs.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS_CONFIG + "="
-                    + values.initialRegistrationTimeoutMs()
-                    + ": the log has their responses; if there are none, check that they can be reached");
+            faults.refuseStart(
+                    refusals.timedOut(() -> Optional.ofNullable(quorum).flatMap(QuorumMember::obstacle)));
         }
         caughtUp.completeExceptionally(fault);
     }
