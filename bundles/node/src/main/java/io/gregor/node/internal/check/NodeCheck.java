@@ -3,6 +3,7 @@ package io.gregor.node.internal.check;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.DeployFolder;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.node.internal.config.ClusterMistakes;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.directory.LogDirectories;
@@ -88,6 +89,8 @@ public final class NodeCheck {
                         .filter(refusal -> !refusals.contains(refusal))
                         .forEach(dynamic::notApplied);
                 ClientDifferences.find(current, image, findings);
+            } else {
+                new ClusterMistakes(rules.settings(), config).doubts().forEach(findings::warns);
             }
         });
     }

@@ -16,6 +16,9 @@ record FormatAdvice(NodeConfig config, Settings settings) {
             "as the only voter, this node then starts without the cluster's topics, users"
                     + " and ACLs, and nodes that have them refuse it; docs/controllers.md says how to keep them";
 
+    static final String OBSERVER = "an observer that does not vote, until remove-controller has removed its previous"
+            + " directory id and add-controller has added the new one; its start prints both commands";
+
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
 
     /**
@@ -62,7 +65,7 @@ record FormatAdvice(NodeConfig config, Settings settings) {
                     : LOSS_OF_METADATA;
         }
         return format.isDynamic()
-                ? "it is then an observer until add-controller makes it a voter; for a new quorum without the topics"
+                ? "it is then " + OBSERVER + "; for a new quorum without the topics"
                         + " of an earlier one, replace the last option by --initial-controllers"
                 : "in a cluster that has run, only while the other controllers have their data and a leader: a"
                         + " majority of empty controllers starts without the topics, users and ACLs";

@@ -30,8 +30,9 @@ record FormatRisks(NodeConfig config) {
         }
     }
 
-    /** A line for an operator who founds a quorum where one may exist. */
-    Optional<String> warning(boolean isStandalone, boolean isKnownCluster) {
+    /** A line for an operator who founds a quorum where one may exist, or formats a voter again. */
+    Optional<String> warning(FormatArguments arguments, boolean isKnownCluster) {
+        boolean isStandalone = arguments.isStandalone;
         if (!formatsMetadataOfController()) {
             return Optional.empty();
         }
@@ -44,6 +45,9 @@ record FormatRisks(NodeConfig config) {
         AutoFormat format = new AutoFormat(config);
         if (isKnownCluster && (isStandalone || (!format.isDynamic() && format.isAlone()))) {
             return Optional.of("warning: this home has had that cluster before; " + FormatAdvice.LOSS_OF_METADATA);
+        }
+        if (isKnownCluster && format.isDynamic() && arguments.isNoInitialControllers) {
+            return Optional.of("warning: this controller is now " + FormatAdvice.OBSERVER);
         }
         return Optional.empty();
     }

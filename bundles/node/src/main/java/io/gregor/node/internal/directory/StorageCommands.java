@@ -69,7 +69,7 @@ public final class StorageCommands {
         }
         boolean isKnownCluster =
                 remembered.map(HomeIdentity::clusterId).equals(Optional.ofNullable(arguments.clusterId));
-        Optional<String> warning = risks.warning(arguments.isStandalone, isKnownCluster);
+        Optional<String> warning = risks.warning(arguments, isKnownCluster);
         AutoFormat.requireWritable(config);
         if (credentials.isEmpty()) {
             formatter.run();

@@ -77,6 +77,18 @@ class HomeIdentityTest {
     }
 
     @Test
+    void theAdviceToFormatADynamicVoterSaysThatItWillNotVote() throws Exception {
+        open();
+        delete("data");
+
+        String refusal =
+                refusal("controller.quorum.voters=", "controller.quorum.bootstrap.servers=127.0.0.1:9093,h:9093");
+
+        assertThat(List.of(refusal, runCommandOf(refusal)))
+                .allSatisfy(text -> assertThat(text).contains("does not vote", "remove-controller", "add-controller"));
+    }
+
+    @Test
     void theCommandIsQuotedAndHasNoSecret() {
         open();
 
