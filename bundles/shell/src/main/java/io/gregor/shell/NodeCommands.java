@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.cluster.ClusterView;
+import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
@@ -54,6 +55,9 @@ public final class NodeCommands {
     volatile @Nullable RaftManager<?> raft;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable QuorumMember member;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClusterView cluster;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -78,7 +82,8 @@ public final class NodeCommands {
         Optional<LeaderAndEpoch> quorum =
                 Optional.ofNullable(manager).map(one -> one.client().leaderAndEpoch());
         List<String> logDirs = config.logDirs().stream().map(Path::toString).toList();
-        return new Details(LABEL_WIDTH)
+        Optional<String> missingVote = Optional.ofNullable(member).flatMap(QuorumMember::missingVote);
+        Details details = new Details(LABEL_WIDTH)
                 .add("node id", "nodeId", identity.nodeId())
                 .add("cluster id", "clusterId", identity.clusterId())
                 .add("roles", "roles", roles())
@@ -88,7 +93,9 @@ public final class NodeCommands {
                         "quorumLeader",
                         quorum.map(NodeCommands::leader).orElse(NO_RAFT))
                 .with("quorumEpoch", quorum.map(LeaderAndEpoch::epoch).orElse(null))
-                .add("home", "home", config.home())
+                .with("missingVote", missingVote.orElse(null));
+        missingVote.ifPresent(line -> details.line("vote", line));
+        return details.add("home", "home", config.home())
                 .add("log dirs", "logDirs", new Cell(String.join(", ", logDirs), logDirs))
                 .add("metadata log dir", "metadataLogDir", config.metadataLogDir())
                 .add("up", "upMs", Cell.duration(process.getUptime()))

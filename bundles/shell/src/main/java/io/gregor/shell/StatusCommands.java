@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
@@ -7,14 +8,19 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Printable;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** The command behind {@code gregor status}. Shared: any thread. */
 @Component(service = StatusCommands.class, immediate = true)
@@ -25,6 +31,9 @@ public final class StatusCommands {
     private static final Duration STEP = Duration.ofMillis(200);
 
     private final Readiness readiness;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable QuorumMember member;
 
     /** Called by Declarative Services. */
     @Activate
@@ -47,10 +56,26 @@ public final class StatusCommands {
             state = readiness.state();
         }
         return new Details()
-                .print(state.text())
+                .print(text(state))
                 .with("ready", state.isReady())
                 .with("phase", state.phase().text())
                 .with("reason", state.reason().isEmpty() ? null : state.reason());
+    }
+
+    /** The state comes last, and {@code ready} stands alone there: {@code gregor status} reads that line. */
+    private String text(State state) {
+        Optional<QuorumMember> quorum = Optional.ofNullable(member);
+        if (state.isReady()) {
+            return quorum.flatMap(QuorumMember::missingVote)
+                            .map(line -> Printable.of(line) + "\n")
+                            .orElse("")
+                    + state.text();
+        }
+        return state.text()
+                + quorum.filter(known -> state.phase() == Phase.STARTING)
+                        .flatMap(QuorumMember::obstacle)
+                        .map(line -> "; " + Printable.of(line))
+                        .orElse("");
     }
 
     private static boolean mayBecomeReady(State state) {
