@@ -43,6 +43,9 @@ final class ServerCheck implements NetworkChannel {
      */
     private final Set<Integer> blamed = ConcurrentHashMap.newKeySet();
 
+    /** That of the previous response. An only voter commits at once, so its current one is ahead of each fetch. */
+    private volatile long highWatermark = Long.MAX_VALUE;
+
     /** This node, with its current epoch in the quorum, and what keeps the findings. */
     record Self(int id, String clusterId, IntSupplier epoch, WrongServers servers, OwnVote vote) {}
 
@@ -99,8 +102,11 @@ final class ServerCheck implements NetworkChannel {
             long offset = fetch.topics().get(0).partitions().get(0).fetchOffset();
             boolean isSameLog = partition.divergingEpoch().epoch() < 0
                     && partition.snapshotId().epoch() < 0;
-            if (isSameLog && partition.highWatermark() > 0 && offset >= partition.highWatermark()) {
-                self.vote().caughtUp(response.source());
+            if (isSameLog && partition.highWatermark() > 0) {
+                if (offset >= Math.min(highWatermark, partition.highWatermark())) {
+                    self.vote().caughtUp(response.source());
+                }
+                highWatermark = partition.highWatermark();
             }
         }
         return true;

@@ -62,6 +62,7 @@ class ServerCheckTest implements NetworkChannel {
     private int leaderId = 2;
     private int leaderEpoch = EPOCH;
     private Errors partitionError = Errors.NONE;
+    private long highWatermark = HIGH_WATERMARK;
     private int requests;
     private WrongServers servers;
     private OwnVote vote;
@@ -257,6 +258,18 @@ class ServerCheckTest implements NetworkChannel {
     }
 
     @Test
+    void aLogCatchesUpWithALeaderThatIsAlwaysOneRecordAhead() {
+        start("controller", SERVERS, "b:9093");
+        quorumHas(LOST_DIRECTORY);
+
+        fetch(B, HIGH_WATERMARK - 1);
+        highWatermark++;
+        fetch(B, HIGH_WATERMARK);
+
+        assertThat(vote.missing()).isPresent();
+    }
+
+    @Test
     void aNewControllerIsAnObserverWithoutAnError() {
         start("controller", SERVERS, "b:9093");
         voters = VoterSet.fromMap(Map.of(2, voter(2, new Uuid(3, 3), "b")));
@@ -340,7 +353,7 @@ class ServerCheckTest implements NetworkChannel {
         if (response instanceof FetchResponseData fetch) {
             FetchResponseData.PartitionData partition = new FetchResponseData.PartitionData()
                     .setErrorCode(partitionError.code())
-                    .setHighWatermark(HIGH_WATERMARK);
+                    .setHighWatermark(highWatermark);
             partition.currentLeader().setLeaderId(leaderId).setLeaderEpoch(leaderEpoch);
             fetch.responses().add(new FetchResponseData.FetchableTopicResponse().setPartitions(List.of(partition)));
         }
