@@ -43,7 +43,11 @@ public final class TopicCreation implements AutoTopicCreation, StreamsTopicCreat
             AbstractKafkaConfig config,
             GroupCoordinator groups,
             Time time) {
-        TopicCreator creator = new MetadataAwaitingTopicCreator(new KRaftTopicCreator(channel), barrier);
+        TopicCreator creator = InternalTopicRefusals.around(
+                new MetadataAwaitingTopicCreator(new KRaftTopicCreator(channel), barrier),
+                config,
+                barrier.served(),
+                time);
         return of(creator, config, groups::groupMetadataTopicConfigs, time);
     }
 

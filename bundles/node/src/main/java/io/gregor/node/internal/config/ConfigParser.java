@@ -104,7 +104,10 @@ public final class ConfigParser {
         if (isFirst) {
             NamedClasses.check(settings, config, home);
             RemoteStorageRules.check(settings, config, listeners.broker(), home);
+            ClusterMistakes mistakes = new ClusterMistakes(settings, parsed);
+            mistakes.check();
             warn(config);
+            mistakes.warnings().forEach(warning -> LOGGER.warn("{}", warning));
             log(config, isOwnVoter);
         }
         return parsed;

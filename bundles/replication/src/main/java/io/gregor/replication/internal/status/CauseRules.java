@@ -78,6 +78,15 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, bo
         if (!partition.registration().hasLeader()) {
             return Optional.of(noLeader());
         }
+        if (partition
+                .broker(partition.leader())
+                .filter(leader -> leader.listeners().equals(broker.listeners()))
+                .isPresent()) {
+            return Optional.of(observed(
+                    Kind.NETWORK,
+                    "it has the same advertised.listeners as leader " + partition.leader(),
+                    "let each broker advertise a host or port that leads to it alone"));
+        }
         boolean mayBeOnFailedDisk = !logs.failedDirectories().isEmpty()
                 && logs.stored(partition.name()).isEmpty();
         return mayBeOnFailedDisk ? Optional.of(disk(false)) : Optional.empty();

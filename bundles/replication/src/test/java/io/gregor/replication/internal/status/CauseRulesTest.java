@@ -30,6 +30,13 @@ class CauseRulesTest extends StatusFixture {
     }
 
     @Test
+    void aFollowerWithTheAddressOfItsLeaderIsNamed() {
+        apply(broker(FOLLOWER).setEndPoints(broker(LEADER).endPoints()));
+
+        assertThat(observedOn(OTHER, Kind.NETWORK).evidence()).contains("same advertised.listeners as leader 1");
+    }
+
+    @Test
     void failedDiskIsAGuessUntilTheMetadataHasIt() {
         brokers.failedDisks.add(FOLLOWER);
         inferredOn(OTHER, Kind.DISK);
