@@ -3,6 +3,7 @@ package io.gregor.launcher;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -35,6 +36,11 @@ final class BundleStart {
      * @throws StartRefusedException if a bundle cannot be installed
      */
     void run(List<PlacedBundle> bundles) {
+        run(bundles, context -> {});
+    }
+
+    /** As {@link #run(List)}, with further services that are registered before the first bundle is installed. */
+    void run(List<PlacedBundle> bundles, Consumer<BundleContext> services) {
         long beganNs = System.nanoTime();
         try {
             framework.init();
@@ -43,6 +49,7 @@ final class BundleStart {
                     ObjIntConsumer.class, exit, FrameworkUtil.asDictionary(Map.of(ExitRequest.PROPERTY, true)));
             context.addBundleListener(new ServiceUsageCleanup(framework));
             watch(context, new DistributionBundles(bundles));
+            services.accept(context);
             for (PlacedBundle bundle : bundles) {
                 install(context, bundle);
             }

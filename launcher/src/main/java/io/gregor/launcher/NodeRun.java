@@ -3,6 +3,7 @@ package io.gregor.launcher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.felix.framework.Felix;
@@ -63,8 +64,13 @@ final class NodeRun {
      * @throws StartRefusedException if they cannot be started; the run is then stopped
      */
     void start() {
+        start(context -> {});
+    }
+
+    /** As {@link #start()}, with the services that only a node with its own process has. */
+    void start(Consumer<BundleContext> services) {
         try {
-            new BundleStart(framework, exit).run(bundles);
+            new BundleStart(framework, exit).run(bundles, services);
         } catch (StartRefusedException refused) {
             stop();
             throw refused;
