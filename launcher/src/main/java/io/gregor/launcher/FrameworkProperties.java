@@ -46,10 +46,9 @@ final class FrameworkProperties {
         return properties;
     }
 
-    /** Has FileInstall report jars and folders to the {@code plugins} bundle: once at its start, then by polling. */
+    /** Has FileInstall report files and folders to the {@code plugins} bundle: once at its start, then by polling. */
     private static void watchDeploy(Map<String, Object> properties, Path home) {
         properties.put("felix.fileinstall.dir", home.resolve("deploy").toString());
-        properties.put("felix.fileinstall.filter", ".*\\.jar");
         properties.put("felix.fileinstall.poll", DEPLOY_POLL_MS);
         properties.put("felix.fileinstall.noInitialDelay", "true");
         // The only mode that reports a folder as a whole. The jar that it makes of it is not used.

@@ -4,17 +4,29 @@ import io.gregor.internal.handover.PluginsState.FileChange;
 import io.gregor.internal.handover.PluginsState.Reports;
 import io.gregor.internal.plugin.DeployFolder;
 import java.io.File;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.felix.fileinstall.ArtifactInstaller;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Queues what FileInstall reports, also while no deployer runs. It must stay registered: FileInstall would otherwise
  * install new jars by itself, unchecked. Shared: any thread.
  */
 public record DeployFiles(Reports reports) implements ArtifactInstaller {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DeployFiles.class);
+
+    /** Notes, hidden files, copies in the making, and jars that were put aside. */
+    private static final Pattern EXPECTED =
+            Pattern.compile("(?is)README.*|\\..*|.*(~|\\.(removed|tmp|part|new|old|bak|disabled))");
+
+    /** Takes every file, or FileInstall would give a {@code .cfg} file to Configuration Admin. */
     @Override
     public boolean canHandle(File artifact) {
-        return artifact.getName().endsWith(".jar");
+        return true;
     }
 
     @Override
@@ -22,12 +34,31 @@ public record DeployFiles(Reports reports) implements ArtifactInstaller {
         update(artifact);
     }
 
-    /** For a folder, {@link #canHandle} was given a jar that FileInstall has made of it. */
     @Override
     public void update(File artifact) {
-        if (artifact.isDirectory() ? DeployFolder.isPluginFolder(artifact.getName()) : canHandle(artifact)) {
+        String name = artifact.getName();
+        if (artifact.isDirectory() ? DeployFolder.isPluginFolder(name) : name.endsWith(".jar")) {
             report(new FileChange(artifact.toPath(), false));
+        } else if (artifact.isFile()) {
+            advice(name).ifPresent(advice -> LOGGER.warn("file in deploy/ is ignored: file={}; {}", artifact, advice));
         }
+    }
+
+    /** What to do with a file that is no jar; empty if nobody expects it to have an effect. */
+    static Optional<String> advice(String name) {
+        if (EXPECTED.matcher(name).matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                switch (name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT)) {
+                    case "cfg", "config", "json", "properties" ->
+                        "the node reads no settings from deploy/: put the keys into its configuration file and run"
+                                + " gregor reload, or use config:set; a file that a plugin for Kafka reads belongs into"
+                                + " that plugin's folder";
+                    case "zip", "gz", "tgz", "tar", "kar", "esa" ->
+                        "the node unpacks no archive: copy the jars in it, or their folder, into deploy/";
+                    default -> "a plugin is a file whose name ends in .jar, or a folder with jars";
+                });
     }
 
     @Override

@@ -1,0 +1,41 @@
+package io.gregor.plugins.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.internal.handover.PluginsState;
+import java.io.File;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DeployFilesTest {
+    @ParameterizedTest
+    @CsvSource({
+        "com.example.masking.cfg, config:set",
+        "com.example.masking~eu.config, config:set",
+        "features.kar, unpacks no archive",
+        "blueprint.xml, ends in .jar",
+        "masking.JAR, ends in .jar"
+    })
+    void saysWhatToDoWithAFileThatIsNoPlugin(String name, String advice) {
+        assertThat(DeployFiles.advice(name)).get().asString().contains(advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README", ".a.jar.swp", "a.jar.removed", "a.jar.part", "a.cfg~"})
+    void saysNothingOfAFileThatNobodyExpectsToAct(String name) {
+        assertThat(DeployFiles.advice(name)).isEmpty();
+    }
+
+    @Test
+    void keepsSettingsFromConfigurationAdminAndFromTheDeployer() {
+        DeployFiles files = new DeployFiles(PluginsState.empty().reports());
+        File settings = new File("io.gregor.transport.cfg");
+
+        files.install(settings);
+
+        assertThat(files.canHandle(settings)).isTrue();
+        assertThat(files.reports().pending()).isEmpty();
+    }
+}
