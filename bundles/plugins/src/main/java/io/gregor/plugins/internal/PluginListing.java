@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal;
 
 import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
@@ -14,8 +15,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceReference;
 
@@ -29,9 +32,11 @@ final class PluginListing {
 
     private final RoleServingStates servingStates;
     private final ClassSwitch classSwitch;
+    private final BundleContext context;
     private volatile List<Row> rows = List.of();
 
-    PluginListing(RoleServingStates servingStates, ClassSwitch classSwitch) {
+    PluginListing(BundleContext context, RoleServingStates servingStates, ClassSwitch classSwitch) {
+        this.context = context;
         this.classSwitch = classSwitch;
         this.servingStates = servingStates;
     }
@@ -41,12 +46,22 @@ final class PluginListing {
         rows = all.stream().map(Row::of).toList();
     }
 
-    /** All plugins sorted by name, with the live version first. */
+    /** All plugins sorted by name, with the live version first. Bundles that were installed by hand are among them. */
     List<Plugin> list() {
-        return rows.stream()
+        return Stream.concat(rows.stream(), installedByHand())
                 .sorted(Comparator.comparing(Row::name).thenComparing(Row::state))
                 .map(this::plugin)
                 .toList();
+    }
+
+    private Stream<Row> installedByHand() {
+        try {
+            return Stream.of(context.getBundles())
+                    .filter(ManualBundles::contain)
+                    .map(Row::of);
+        } catch (IllegalStateException stopped) {
+            return Stream.empty();
+        }
     }
 
     private Plugin plugin(Row row) {
@@ -132,6 +147,23 @@ final class PluginListing {
             List<String> trial,
             @Nullable Bundle bundle,
             @Nullable PluginCode code) {
+        static Row of(Bundle manual) {
+            boolean isActive = manual.getState() == Bundle.ACTIVE;
+            long id = manual.getBundleId();
+            return new Row(
+                    ManualBundles.name(manual),
+                    manual.getVersion().toString(),
+                    isActive ? State.LIVE : State.WAITING,
+                    ManualBundles.file(manual),
+                    manual.getLastModified(),
+                    ManualBundles.REASON + ", gone at the next start unless its jar is in deploy/; "
+                            + (isActive ? "" : "felix:start " + id + " starts it, ") + "felix:uninstall " + id
+                            + " removes it",
+                    List.of(),
+                    manual,
+                    null);
+        }
+
         static Row of(PluginBundle plugin) {
             return new Row(
                     plugin.name(),

@@ -1,0 +1,60 @@
+package io.gregor.plugins;
+
+import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.plugin.ManualBundles;
+import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.RefusedJarException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Where signatures are required, gives a jar that is installed by hand the checks of a jar in {@code deploy/}. The
+ * framework reads the file again afterwards, which is safe because no other user can change it. Shared: any thread; one
+ * jar is checked at a time.
+ */
+@Component
+public final class ManualBundleRule implements ManualBundles {
+    private static final String KEY = GregorConfigs.PLUGIN_TRUSTSTORE_LOCATION_CONFIG;
+
+    private final JarIntake intake;
+    private final boolean isRequired;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public ManualBundleRule(
+            BundleContext context, @Reference DeployedBundles deployed, @Reference PluginSignatures signatures) {
+        AbstractConfig settings = deployed.state().start().settings().get();
+        String store = settings == null ? null : settings.getString(KEY);
+        isRequired = settings == null || (store != null && !store.isBlank());
+        intake = new JarIntake(Path.of(String.valueOf(context.getProperty("gregor.home")), "run/tmp/manual"));
+        intake.add(signatures.check());
+    }
+
+    @Override
+    public synchronized void admit(String location) {
+        if (!isRequired) {
+            return;
+        }
+        if (!location.startsWith("file:/") || !Files.isRegularFile(Path.of(URI.create(location)))) {
+            throw new IllegalArgumentException(KEY + " requires signed jars, and only a file on this machine can be"
+                    + " checked: give the absolute path of the jar as file:/PATH, or copy it into deploy/");
+        }
+        Path jar = Path.of(URI.create(location));
+        try {
+            intake.take(jar)
+                    .orElseThrow(() -> new RefusedJarException("it is no complete jar", "copy it again"))
+                    .delete();
+        } catch (RefusedJarException why) {
+            throw new IllegalArgumentException("jar=" + jar + " is refused: " + why.line(), why);
+        } catch (IOException fault) {
+            throw new IllegalArgumentException("jar=" + jar + " cannot be read: " + fault, fault);
+        }
+    }
+}
