@@ -1,7 +1,9 @@
 package io.gregor.shell;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Comparator;
+import org.apache.felix.gogo.shell.Converters;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -9,7 +11,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
-/** Converts a bundle id or symbolic name to a bundle for Felix's commands. Picks the newest version that is active, or else the newest. Immutable. */
+/** Converts a bundle id or symbolic name to a bundle for Felix's commands. Picks the newest version that is active, or else the newest. Formats as Gogo's shell does. Immutable. */
 @Component(property = Converter.CONVERTER_CLASSES + "=org.osgi.framework.Bundle")
 public final class BundleConverter implements Converter {
     private final BundleContext context;
@@ -36,7 +38,7 @@ public final class BundleConverter implements Converter {
     }
 
     @Override
-    public @Nullable CharSequence format(Object target, int level, Converter others) {
-        return null;
+    public @Nullable CharSequence format(Object target, int level, Converter others) throws IOException {
+        return new Converters(context).format(target, level, others);
     }
 }

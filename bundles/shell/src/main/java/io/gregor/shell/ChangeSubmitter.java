@@ -1,8 +1,10 @@
 package io.gregor.shell;
 
+import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.Address;
@@ -11,11 +13,17 @@ import io.gregor.shell.internal.ChangeProgress;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.JournalText;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Preview;
 import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.change.ChangeEffect;
+import io.gregor.shell.internal.change.StepGroup;
+import io.gregor.shell.internal.change.StepPlan;
+import io.gregor.shell.internal.change.StepwiseChange;
 import io.gregor.shell.internal.output.Details;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.felix.service.command.CommandSession;
@@ -32,12 +40,19 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  */
 @Component(service = ChangeSubmitter.class)
 public final class ChangeSubmitter {
+    /** The option's help, up to its example. */
+    static final String STEPWISE = "[--stepwise]: takes a thread count beyond half or double, in steps that one"
+            + " change:undo takes back; for example ";
+
     private static final Duration PROGRESS = Duration.ofMillis(500);
 
     private final NodeConfig fixed;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LiveConfig live;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Journal journal;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<TransportView> transports = List.of();
@@ -74,18 +89,45 @@ public final class ChangeSubmitter {
      * @throws IllegalArgumentException if it is refused, with the reason
      */
     Details apply(CommandSession session, ConfigEdit edit, boolean isDryRun) {
-        if (edit.isEmpty()) {
+        LiveConfig config = live();
+        Proposal proposal = edit.proposal(Caller.of(session), isDryRun);
+        ChangeEffect effect = new ChangeEffect(proposal, current());
+        if (effect.isNone(config.notApplied())) {
             return ChangeProgress.unchanged(isDryRun);
         }
         Preview preview = edit.preview();
-        CompletableFuture<Outcome> change = live().change(edit.proposal(Caller.of(session), isDryRun));
-        return changeProgress(session).until(change, isDryRun, number -> preview);
+        return changeProgress(session)
+                .until(
+                        config.change(proposal),
+                        isDryRun,
+                        number -> preview,
+                        () -> effect.verdict(config.current(), config.notApplied()));
+    }
+
+    /** Applies an edit as the options {@code --dry-run} and {@code --stepwise} ask. */
+    Details apply(CommandSession session, ConfigEdit edit, ParsedArguments words) {
+        boolean isDryRun = words.has("--dry-run");
+        if (words.has("--stepwise")) {
+            StepPlan plan = StepPlan.of(edit.proposal(Caller.of(session), isDryRun), current());
+            if (plan.steps().size() > 1) {
+                Journal present = journal;
+                if (present == null) {
+                    throw new IllegalArgumentException("the journal is not open yet, try again in a moment");
+                }
+                return new StepwiseChange(live(), changeProgress(session)).apply(plan, edit.preview(), present);
+            }
+        }
+        return apply(session, edit, isDryRun);
     }
 
     /** Undoes a change; -1 means the last one. */
     Details undo(CommandSession session, long number, boolean isDryRun) {
         LiveConfig config = live();
         Caller caller = Caller.of(session);
+        Optional<StepGroup> steps = StepGroup.of(journal(), number);
+        if (steps.isPresent()) {
+            return new StepwiseChange(config, changeProgress(session)).undo(steps.get(), caller, isDryRun);
+        }
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
         CompletableFuture<Outcome> change = config.undo(number, caller.user(), caller.source(), isDryRun);
         return changeProgress(session).until(change, isDryRun, made -> isDryRun ? reversed : changed(made));

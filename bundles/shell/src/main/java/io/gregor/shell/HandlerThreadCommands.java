@@ -29,13 +29,14 @@ public final class HandlerThreadCommands {
 
     @Descriptor("sets the number of handler threads of each role; requests in flight finish")
     @Arguments({
-        "N: from half the current number (rounded down) to double",
+        "N: from half the current number (rounded down) to double, or any with --stepwise",
+        ChangeSubmitter.STEPWISE + "handlers:threads 64 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
     public Details threads(CommandSession session, String... typed) {
         ParsedArguments words = THREADS.read(typed);
         ConfigEdit edit = new ConfigEdit(changes.current(), Scope.NODE)
                 .want(ServerConfigs.NUM_IO_THREADS_CONFIG, String.valueOf(words.positive(0)));
-        return changes.apply(session, edit, words.has("--dry-run"));
+        return changes.apply(session, edit, words);
     }
 }

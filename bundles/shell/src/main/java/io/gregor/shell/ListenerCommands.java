@@ -101,12 +101,13 @@ public final class ListenerCommands {
     @Descriptor("changes a listener's bound address, advertised address or own settings")
     @Arguments({
         "NAME: the listener",
-        "KEY=VALUE...: address=HOST:PORT, advertised=HOST:PORT, protocol=P, or a setting of its own",
+        "KEY=VALUE...: port=N, host=HOST, address=HOST:PORT, advertised=HOST:PORT, protocol=P, or its own setting",
+        ChangeSubmitter.STEPWISE + "listener:set EXTERNAL num.network.threads=16 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
     public Details set(CommandSession session, String... typed) {
         ParsedArguments words = SET.read(typed);
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
-        return changes.apply(session, edit.change(words.pairs(words.from(1))), words.has("--dry-run"));
+        return changes.apply(session, edit.change(words.pairs(words.from(1))), words);
     }
 }

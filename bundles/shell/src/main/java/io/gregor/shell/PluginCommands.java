@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.rollout.RolloutKind;
@@ -104,6 +105,11 @@ public final class PluginCommands {
     @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
     public Details remove(CommandSession session, String... typed) {
         String name = REMOVE.read(typed).word(0);
+        List<Plugins.Plugin> named = text().named(name);
+        if (!named.isEmpty() && named.stream().allMatch(one -> one.reason().startsWith(ManualBundles.REASON))) {
+            throw new IllegalArgumentException(
+                    "plugin=" + name + " was " + named.get(0).reason());
+        }
         return done(session, name, present().remove(name, caller(session)));
     }
 

@@ -31,8 +31,9 @@ public final class ProcessorCountCommands {
 
     @Descriptor("sets the number of network threads of each listener, or of one; connections stay open")
     @Arguments({
-        "N: from half the current number (rounded down) to double",
+        "N: from half the current number (rounded down) to double, or any with --stepwise",
         "[LISTENER]: only this listener; default: all that have no number of their own",
+        ChangeSubmitter.STEPWISE + "processors:set 16 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
     public Details set(CommandSession session, String... typed) {
@@ -43,6 +44,6 @@ public final class ProcessorCountCommands {
                 .map(name -> new ListenerEdit(current, name).processors(number))
                 .orElseGet(() -> new ConfigEdit(current, Scope.NODE)
                         .want(SocketServerConfigs.NUM_NETWORK_THREADS_CONFIG, number));
-        return changes.apply(session, edit, words.has("--dry-run"));
+        return changes.apply(session, edit, words);
     }
 }

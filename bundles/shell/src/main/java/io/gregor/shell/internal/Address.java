@@ -28,6 +28,24 @@ public record Address(String host, int port) {
                 name + "=" + typed + " must be HOST:PORT with a port from 0 to 65535, for example 127.0.0.1:9094");
     }
 
+    /** Reads a host alone. */
+    static String host(String typed) {
+        Matcher parts = FORM.matcher(typed + ":0");
+        if (!parts.matches() || typed.chars().filter(letter -> letter == ':').count() == 1) {
+            throw new IllegalArgumentException(
+                    "host=" + typed + " must be a host name or an IP address, without a port");
+        }
+        return parts.group(1);
+    }
+
+    /** Reads a port alone. */
+    static int port(String typed) {
+        if (!typed.matches("[0-9]{1,5}") || Integer.parseInt(typed) > HIGHEST_PORT) {
+            throw new IllegalArgumentException("port=" + typed + " must be a number from 0 to 65535");
+        }
+        return Integer.parseInt(typed);
+    }
+
     /** Whether the host is a wildcard address, which cannot be advertised. */
     boolean isWildcard() {
         return host.equals("0.0.0.0") || host.equals("::");

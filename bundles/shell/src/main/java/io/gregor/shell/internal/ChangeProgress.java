@@ -2,6 +2,7 @@ package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Printable;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -34,30 +35,62 @@ public final class ChangeProgress {
      * @throws IllegalArgumentException if the change is refused
      */
     public Details until(CompletableFuture<Outcome> change, boolean isDryRun, LongFunction<Preview> preview) {
+        return until(change, isDryRun, preview, () -> "applied");
+    }
+
+    /** As {@link #until(CompletableFuture, boolean, LongFunction)}; {@code verdict} says what the change has done. */
+    public Details until(
+            CompletableFuture<Outcome> change,
+            boolean isDryRun,
+            LongFunction<Preview> preview,
+            Supplier<String> verdict) {
+        Outcome outcome = accepted(change, isDryRun);
+        Preview changed = preview.apply(outcome.number());
+        if (isDryRun) {
+            return result(changed, null, true, "dry run: it can be done, nothing was changed");
+        }
+        String done = "change " + outcome.number() + " " + Printable.of(verdict.get());
+        String report = report(outcome);
+        return result(changed, outcome.number(), false, report.isEmpty() ? done : done + "\n" + report);
+    }
+
+    /**
+     * Waits for a change and its follow-up work, and returns its number.
+     *
+     * @throws IllegalArgumentException if the change is refused
+     */
+    public long finish(CompletableFuture<Outcome> change, boolean isDryRun) {
+        Outcome outcome = accepted(change, isDryRun);
+        if (!isDryRun) {
+            report(outcome);
+        }
+        return outcome.number();
+    }
+
+    private Outcome accepted(CompletableFuture<Outcome> change, boolean isDryRun) {
         Outcome outcome =
                 waiter.until(change, "the change is still being prepared or stored, change:list shows its result");
         if (outcome.error().isFailure()) {
             throw new IllegalArgumentException(refusal(outcome, isDryRun));
         }
-        Preview changed = preview.apply(outcome.number());
-        if (isDryRun) {
-            return result(changed, null, true, "dry run: it can be done, nothing was changed");
-        }
-        String report = waiter.until(
+        return outcome;
+    }
+
+    private String report(Outcome outcome) {
+        return waiter.until(
                 outcome.after(),
                 "change=" + outcome.number()
                         + " is applied, its follow-up work continues: listener:list shows it, change:show "
                         + outcome.number() + " shows the report when it ends");
-        String message = "change " + outcome.number() + " applied" + (report.isEmpty() ? "" : "\n" + report);
-        return result(changed, outcome.number(), false, message);
     }
 
     /** The result of a command that has nothing to change. */
     public static Details unchanged(boolean isDryRun) {
-        return result(Preview.none(), null, isDryRun, "nothing to change, the values are already in effect");
+        return result(Preview.none(), null, isDryRun, "unchanged: nothing to change, the values are already in effect");
     }
 
-    private static Details result(Preview changed, @Nullable Long number, boolean isDryRun, String message) {
+    /** The output of a command that changes settings. */
+    public static Details result(Preview changed, @Nullable Long number, boolean isDryRun, String message) {
         return new Details()
                 .print(changed.text().isEmpty() ? message : changed.text() + "\n" + message)
                 .with("change", number)

@@ -1,13 +1,14 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.gogo.FelixCommand;
 import io.gregor.shell.internal.output.Output;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
-import org.osgi.framework.Bundle;
+import org.jspecify.annotations.Nullable;
 
 /** Wraps a command of any bundle: answers {@code --help}, refuses arguments that do not fit, and renders its {@link Output}. Immutable. */
 final class CheckedCommand implements Function {
@@ -16,6 +17,9 @@ final class CheckedCommand implements Function {
 
     /** How Gogo's message begins if no method takes the arguments. It has no exception type for that. */
     private static final String NO_METHOD = "Cannot coerce ";
+
+    /** The commands that get every word, even {@code --help}. */
+    private static final Set<String> OWN_OPTIONS = Set.of("gogo:echo", "gogo:grep", "gogo:tac");
 
     private final String name;
     private final Function command;
@@ -33,7 +37,10 @@ final class CheckedCommand implements Function {
     }
 
     @Override
-    public Object execute(CommandSession session, List<Object> arguments) throws Exception {
+    public @Nullable Object execute(CommandSession session, List<Object> arguments) throws Exception {
+        if (OWN_OPTIONS.contains(name)) {
+            return call(session, arguments);
+        }
         Optional<CommandPage> page =
                 pages.matching(name::equalsIgnoreCase).stream().findFirst();
         Optional<CommandOptions> options = page.map(CommandOptions::new);
@@ -56,32 +63,15 @@ final class CheckedCommand implements Function {
         return result instanceof Output output ? form.render(output, errors) : result;
     }
 
-    private Object call(CommandSession session, List<Object> arguments) throws Exception {
+    private @Nullable Object call(CommandSession session, List<Object> arguments) throws Exception {
         try {
-            List<Object> checked = new ArrayList<>(arguments);
-            if (name.equals("felix:start")) {
-                checked.replaceAll(word -> bundleNumber(session, word));
-            }
-            return command.execute(session, checked);
+            return new FelixCommand(name, command).execute(session, arguments);
         } catch (IllegalArgumentException refused) {
             if (String.valueOf(refused.getMessage()).startsWith(NO_METHOD)) {
                 throw new UsageException(
                         "the arguments do not fit command=" + name + "; help " + name + " shows details");
             }
             throw refused;
-        }
-    }
-
-    /** Unlike Felix's other commands, {@code start} takes no name. An option or a URL stays as it is. */
-    private static Object bundleNumber(CommandSession session, Object word) {
-        if (!String.valueOf(word).matches("\\w[\\w.-]*")) {
-            return word;
-        }
-        try {
-            return String.valueOf(((Bundle) session.convert(Bundle.class, word.toString())).getBundleId());
-        } catch (IllegalArgumentException unknown) {
-            throw new IllegalArgumentException(
-                    "no bundle with number or name=" + word + ", felix:lb -s lists them", unknown);
         }
     }
 }

@@ -25,6 +25,16 @@ public final class CommandNames {
             "felix:log",
             "felix:ls",
             "felix:which",
+            "gogo:bundle",
+            "gogo:bundles",
+            "gogo:cat",
+            "gogo:each",
+            "gogo:echo",
+            "gogo:format",
+            "gogo:grep",
+            "gogo:if",
+            "gogo:not",
+            "gogo:throw",
             "scr:info",
             "scr:config");
 
@@ -46,6 +56,14 @@ public final class CommandNames {
     /** The names with this beginning, in order. */
     public List<String> startingWith(String prefix) {
         return names.stream().filter(name -> name.startsWith(prefix)).toList();
+    }
+
+    /** The names of Gogo's commands that run without their scope. */
+    List<String> shortOfGogo() {
+        return names.stream()
+                .filter(name -> SHORT.contains(name) && name.matches("(felix|gogo):.*"))
+                .map(name -> name.substring(name.indexOf(':') + 1))
+                .toList();
     }
 
     /** Returns the full name of the command that a typed name runs. Like Gogo, it ignores case. */

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.gogo.LineResults;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import org.apache.felix.gogo.runtime.CommandNotFoundException;
 import org.apache.felix.gogo.runtime.Token;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Function;
 
 /**
@@ -92,11 +92,10 @@ public final class CommandRunner implements CommandLine {
             } else if (!bindCall(session, names, call.arguments())) {
                 return refuseName(first, names, err);
             }
-            Object result = session.execute(call.isLine() ? withPercents(first) : CALL);
-            if (result != null) {
-                out.println(session.format(result, Converter.INSPECT));
-            }
-            return 0;
+            LineResults results = new LineResults(out);
+            session.setJobListener(results);
+            session.execute(call.isLine() ? withPercents(first) : CALL);
+            return results.isFailure() ? FAILED : 0;
         } catch (CommandNotFoundException unknown) {
             return refuseName(unknown.getCommand(), CommandNames.of(session), err);
         } catch (InterruptedException late) {
@@ -111,8 +110,13 @@ public final class CommandRunner implements CommandLine {
     private void bindNames(CommandSession session, CommandNames names, String line) {
         Map<String, Function> commands = new HashMap<>();
         NAME.matcher(line).results().map(MatchResult::group).forEach(typed -> find(session, names, typed)
-                .ifPresent(command -> commands.put(typed, command)));
+                .ifPresent(command -> commands.put(variable(typed), command)));
         commands.forEach(session::put);
+    }
+
+    /** Gogo also finds a short name as {@code *:name}. A variable {@code echo} would turn its trace on. */
+    private static String variable(String typed) {
+        return typed.contains(":") ? typed : "*:" + typed;
     }
 
     /**

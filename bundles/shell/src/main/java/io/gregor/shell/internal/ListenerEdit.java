@@ -1,7 +1,9 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shell.internal.listener.ListenerKeys;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +25,9 @@ import org.apache.kafka.raft.KRaftConfigs;
  */
 public final class ListenerEdit {
     private static final Pattern NAME = Pattern.compile("[A-Z0-9_-]+");
+    private static final int FARTHEST = 2;
     private static final String PROTOCOLS = SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG;
     private static final String CONTROLLERS = KRaftConfigs.CONTROLLER_LISTENER_NAMES_CONFIG;
-    private static final List<String> OWN_WORDS = List.of("address", "advertised", "protocol");
 
     private final CurrentSettings current;
     private ListenerSettings now;
@@ -112,12 +114,11 @@ public final class ListenerEdit {
     /**
      * Changes the listener's settings.
      *
-     * @param pairs {@code address}, {@code advertised}, {@code protocol}, or its own keys
+     * @param pairs {@link ListenerKeys#WORDS}, or its own keys
      */
     public ConfigEdit change(Map<String, String> pairs) {
         String there = ListenerSettings.address(requireListener());
-        Optional<Address> address =
-                Optional.ofNullable(pairs.get("address")).map(typed -> Address.of("address", typed));
+        Optional<Address> address = address(pairs, there);
         Optional<Address> advertised =
                 Optional.ofNullable(pairs.get("advertised")).map(typed -> Address.of("advertised", typed));
         Address bound = address.orElseGet(() -> Address.of("address", there));
@@ -127,13 +128,13 @@ public final class ListenerEdit {
         if (advertised.isPresent()) {
             wantAdvertised(advertised, bound);
         } else if (address.isPresent()) {
-            followAddress(there, bound);
+            followAddress(there, bound, pairs.containsKey("port"));
         }
         Optional.ofNullable(pairs.get("protocol"))
                 .map(ListenerEdit::checkedProtocol)
                 .ifPresent(this::wantProtocol);
         Map<String, String> settings = new LinkedHashMap<>(pairs);
-        OWN_WORDS.forEach(settings::remove);
+        ListenerKeys.WORDS.forEach(settings::remove);
         settings.forEach((key, value) -> edit.want(ownKey(key), value));
         return edit;
     }
@@ -144,14 +145,31 @@ public final class ListenerEdit {
         return edit.want(ownKey(SocketServerConfigs.NUM_NETWORK_THREADS_CONFIG), number);
     }
 
-    /** Moves the advertised address with the bound address if the two were equal. */
-    private void followAddress(String there, Address bound) {
-        boolean wasAdvertisedAsBound = now.advertised(name)
-                .map(ListenerSettings::address)
-                .filter(there::equals)
-                .isPresent();
-        if (wasAdvertisedAsBound) {
+    /** The new address to bind, if one is asked for, whole or in part. */
+    private static Optional<Address> address(Map<String, String> pairs, String there) {
+        String host = pairs.get("host");
+        String port = pairs.get("port");
+        if (host == null && port == null) {
+            return Optional.ofNullable(pairs.get("address")).map(typed -> Address.of("address", typed));
+        }
+        if (pairs.containsKey("address")) {
+            throw new IllegalArgumentException("address= has a host and a port: give it, or host= and port=");
+        }
+        Address old = Address.of("address", there);
+        return Optional.of(new Address(
+                host == null ? old.host() : Address.host(host), port == null ? old.port() : Address.port(port)));
+    }
+
+    /** Moves the advertised address with the bound address if the two were equal, or else its port if that was. */
+    private void followAddress(String there, Address bound, boolean isPortGiven) {
+        Address old = Address.of("address", there);
+        Optional<Address> advertised =
+                now.advertised(name).map(ListenerSettings::address).map(text -> Address.of("advertised", text));
+        if (advertised.filter(old::equals).isPresent()) {
             wantAdvertised(Optional.of(bound), bound);
+        } else if (isPortGiven
+                && advertised.filter(one -> one.port() == old.port()).isPresent()) {
+            wantAdvertised(advertised.map(one -> new Address(one.host(), bound.port())), bound);
         } else if (now.isAdvertisedAsBound()) {
             wantAdvertised(Optional.empty(), bound);
         }
@@ -235,15 +253,32 @@ public final class ListenerEdit {
         return entries.stream().collect(Collectors.joining(","));
     }
 
+    /** A key that only a plugin can know must be set already, or be written in full, so that a typo is not stored. */
     private String ownKey(String key) {
-        if (key.startsWith(prefix())) {
-            return key;
-        }
-        if (key.startsWith("listener.name.")) {
+        boolean isInFull = key.startsWith(prefix());
+        if (!isInFull && key.startsWith("listener.name.")) {
             throw new IllegalArgumentException(
                     "key=" + key + " is another listener's, this one's begin with " + prefix());
         }
-        return prefix() + key;
+        String bare = isInFull ? key.substring(prefix().length()) : key;
+        String full = prefix() + bare;
+        if (ListenerKeys.isMisplaced(bare)) {
+            throw new IllegalArgumentException("key=" + key + " is no setting of one listener: "
+                    + (ListenerKeys.WORDS.contains(bare)
+                            ? "listener:set " + name + " " + bare + "=... changes it"
+                            : "config:set " + bare + "=... sets it for the node"));
+        }
+        if (isInFull || ListenerKeys.contain(bare) || current.setKeys().contains(full)) {
+            return full;
+        }
+        String hint = ListenerKeys.usual()
+                .filter(known -> CommandNames.distance(bare, known) <= FARTHEST)
+                .min(Comparator.comparingInt(known -> CommandNames.distance(bare, known)))
+                .map(known -> "did you mean " + known + "?")
+                .orElse("it has " + String.join(", ", ListenerKeys.WORDS)
+                        + ", max.connections, ssl.*, sasl.* and more.");
+        throw new IllegalArgumentException(
+                "a listener has no key=" + key + ": " + hint + " Write a key of a plugin in full, as " + full);
     }
 
     private String prefix() {

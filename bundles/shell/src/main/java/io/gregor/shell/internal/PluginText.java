@@ -66,11 +66,7 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
      * @throws IllegalArgumentException if there is none
      */
     public Details details(String name) {
-        List<Plugin> found = plugins.stream()
-                .filter(plugin -> plugin.name().equals(name)
-                        || plugin.file().getFileName().toString().equals(name))
-                .sorted(Comparator.comparing(Plugin::state))
-                .toList();
+        List<Plugin> found = named(name);
         if (found.isEmpty()) {
             throw new IllegalArgumentException("no plugin=" + name + ", plugin:list shows them");
         }
@@ -79,6 +75,15 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
                 .print(versions.stream().map(Details::text).collect(Collectors.joining("\n\n")))
                 .with("name", found.get(0).name())
                 .with("versions", versions);
+    }
+
+    /** The plugins with this symbolic name or file name, the live one first. */
+    public List<Plugin> named(String name) {
+        return plugins.stream()
+                .filter(plugin -> plugin.name().equals(name)
+                        || plugin.file().getFileName().toString().equals(name))
+                .sorted(Comparator.comparing(Plugin::state))
+                .toList();
     }
 
     private Details details(Plugin plugin) {

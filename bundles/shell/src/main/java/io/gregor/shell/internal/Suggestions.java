@@ -1,5 +1,6 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shell.internal.listener.ListenerKeys;
 import io.gregor.shell.internal.output.Printable;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
@@ -75,7 +76,9 @@ public final class Suggestions {
 
     private Stream<String> candidates(List<String> before, String begun) {
         if (before.isEmpty() || before.equals(List.of("help"))) {
-            return Stream.concat(Stream.of("help"), CommandNames.of(session).startingWith(begun).stream());
+            CommandNames names = CommandNames.of(session);
+            return Stream.of(List.of("help"), names.shortOfGogo(), names.startingWith(begun))
+                    .flatMap(List::stream);
         }
         return pages.matching(before.get(0)::equalsIgnoreCase).stream()
                 .limit(1)
@@ -125,6 +128,9 @@ public final class Suggestions {
         Source source = SOURCES.getOrDefault(page.scope() + " " + form, SOURCES.get(form));
         if (form.equals("FILTER") && page.isWatchable() && (source == null || begun.contains("="))) {
             return filters(page, begun);
+        }
+        if (page.scope().equals("listener") && form.equals("KEY=VALUE")) {
+            return ListenerKeys.usual().map(key -> key + "=");
         }
         if (source == null || page.function().equals("add")) {
             return VALUES.getOrDefault(form, List.of()).stream();

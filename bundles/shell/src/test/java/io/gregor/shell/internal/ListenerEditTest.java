@@ -182,6 +182,51 @@ class ListenerEditTest {
                 .hasMessageContaining("address=" + typed + " must be HOST:PORT");
     }
 
+    @Test
+    void movesThePortOrTheHostAlone() {
+        assertThat(edit("PLAINTEXT").change(Map.of("port", "9192")).values())
+                .containsOnly(Map.entry(LISTENERS, BOTH.replace("9092", "9192")));
+        assertThat(edit("PLAINTEXT").change(Map.of("host", "::1")).values().get(LISTENERS))
+                .contains("PLAINTEXT://[::1]:9092");
+        assertThat(edit("PLAINTEXT").change(Map.of("port", "9092")).isEmpty()).isTrue();
+    }
+
+    @Test
+    void theAdvertisedPortFollowsOnlyWhereItWasTheSame() {
+        file.put(ADVERTISED, "PLAINTEXT://broker1:9092");
+        assertThat(edit("PLAINTEXT").change(Map.of("port", "9192")).values())
+                .containsEntry(ADVERTISED, "PLAINTEXT://broker1:9192");
+
+        file.put(ADVERTISED, "PLAINTEXT://broker1:19092");
+        assertThat(edit("PLAINTEXT").change(Map.of("port", "9192")).values()).containsOnlyKeys(LISTENERS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "port, 70000, must be a number from 0 to 65535",
+        "host, a:1, without a port",
+        "prot, 9192, did you mean port?",
+        "max.conections, 5, did you mean max.connections?",
+        "colour, red, 'in full, as listener.name.plaintext.colour'",
+        "listener.name.plaintext.port, 9192, listener:set PLAINTEXT port=",
+        "num.io.threads, 8, config:set num.io.threads=",
+        "gregor.http.listeners, x, is no setting of one listener"
+    })
+    void refusesWhatAListenerDoesNotHave(String key, String value, String reason) {
+        assertThatThrownBy(() -> edit("PLAINTEXT").change(Map.of(key, value))).hasMessageContaining(reason);
+    }
+
+    @Test
+    void takesTheKeysOfMechanismsAndThoseOfPluginsInFull() {
+        store(edit("PLAINTEXT").change(Map.of("plain.sasl.jaas.config", "x", "listener.name.plaintext.shop.a", "1")));
+        store(edit("PLAINTEXT").change(Map.of("shop.a", "2")));
+
+        assertThat(dynamic)
+                .containsOnly(
+                        Map.entry("listener.name.plaintext.plain.sasl.jaas.config", "x"),
+                        Map.entry("listener.name.plaintext.shop.a", "2"));
+    }
+
     private ListenerEdit edit(String name) {
         Map<String, String> all = new HashMap<>(file);
         all.putAll(dynamic);

@@ -1,0 +1,61 @@
+package io.gregor.shell.internal.change;
+
+import io.gregor.internal.change.LiveConfig.JournalEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The changes that one command has made in steps. Each is an ordinary change in the journal. One more entry follows
+ * them and names them in its result, so that they are undone together, also after a restart. Immutable.
+ *
+ * @param entry the entry that names them
+ * @param open the steps that are not undone, newest first
+ */
+public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
+    private static final String RESULT = "applied stepwise, as changes ";
+
+    /** The result of the entry for these changes. */
+    static String result(List<Long> steps) {
+        return RESULT + steps.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Finds the group of a change.
+     *
+     * @param journal newest first
+     * @param number that of a step or of the group's entry; -1 for the last change of settings that is in effect
+     */
+    public static Optional<StepGroup> of(List<JournalEntry> journal, long number) {
+        long wanted = number >= 0
+                ? number
+                : journal.stream()
+                        .filter(StepGroup::isOpen)
+                        .findFirst()
+                        .map(JournalEntry::number)
+                        .orElse(number);
+        return journal.stream()
+                .filter(entry -> !entry.isOfSettings() && entry.result().startsWith(RESULT))
+                .filter(entry -> entry.number() == wanted || names(entry, wanted))
+                .findFirst()
+                .map(entry -> new StepGroup(
+                        entry,
+                        journal.stream()
+                                .filter(step -> names(entry, step.number()) && isOpen(step))
+                                .toList()));
+    }
+
+    private static boolean names(JournalEntry entry, long step) {
+        return Stream.of(entry.result().substring(RESULT.length()).split(", ", -1))
+                .anyMatch(String.valueOf(step)::equals);
+    }
+
+    private static boolean isOpen(JournalEntry entry) {
+        String result = entry.result();
+        return entry.isOfSettings()
+                && result.startsWith("applied")
+                && !result.contains("takes back")
+                && !result.contains("taken back by");
+    }
+}
