@@ -75,6 +75,7 @@
     <felix.fileinstall.version>3.7.4</felix.fileinstall.version>
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>
     <felix.gogo.command.version>1.1.2</felix.gogo.command.version>
+    <felix.gogo.shell.version>1.1.4</felix.gogo.shell.version>
     <osgi.core.version>8.0.0</osgi.core.version>
     <osgi.annotation.version>8.1.0</osgi.annotation.version>
     <osgi.component.version>1.5.1</osgi.component.version>

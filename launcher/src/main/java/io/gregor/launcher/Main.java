@@ -69,7 +69,7 @@ public final class Main {
         NodeRun node = NodeRun.of(
                 arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "gregor-stop"));
-        node.start();
+        node.start(RecentLogReader::offer);
         logging.reload().ifPresent(node::offer);
         return node.awaitEnd();
     }

@@ -51,19 +51,21 @@ public final class ConfigCommands {
     @Arguments({
         "KEY=VALUE...: a setting; put it in single quotes if it has spaces or one of ; | & < > $ # [ { \\",
         "[--cluster]: changes the cluster default instead of this node's value",
+        ChangeSubmitter.STEPWISE + "config:set num.replica.fetchers=8 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
     public Details set(CommandSession session, String... typed) {
         ParsedArguments words = SET.read(typed);
         ConfigEdit edit = new ConfigEdit(changes.current(), scope(words));
         words.pairs(words.from(0)).forEach(edit::set);
-        return changes.apply(session, edit, words.has("--dry-run"));
+        return changes.apply(session, edit, words);
     }
 
     @Descriptor("deletes dynamic values; the cluster default, the file or Kafka's default applies again")
     @Arguments({
         "KEY...: keys with a dynamic value",
         "[--cluster]: changes the cluster default instead of this node's value",
+        ChangeSubmitter.STEPWISE + "config:unset num.io.threads --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
     public Details unset(CommandSession session, String... typed) {
@@ -79,7 +81,7 @@ public final class ConfigCommands {
             }
             edit.delete(key);
         }
-        return changes.apply(session, edit, words.has("--dry-run"));
+        return changes.apply(session, edit, words);
     }
 
     @Descriptor("keys that are set: the value in effect, where it comes from, what is not applied and why")

@@ -35,7 +35,14 @@ class JarsAreSignedIT {
                             .contains("jarsigner"));
             assertThat(ExtensionJars.described(node, "secret-1")).isEqualTo("UnknownTopicOrPartitionException");
 
+            for (String command : new String[] {"felix:install ", "felix:start ", "felix:update io.gregor.quotas "}) {
+                assertThat(node.shell(command + made.toUri()).output()).contains("it is not signed");
+            }
+            assertThat(node.shell("felix:install reference:" + made.toUri()).output())
+                    .contains("requires signed jars");
+
             key.sign(made);
+            assertThat(node.shell("felix:install " + made).output()).startsWith("Bundle ID");
             Files.move(made, there, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             await().atMost(LIMIT).untilAsserted(() -> assertThat(ExtensionJars.described(node, "secret-1"))
                     .isEqualTo("TopicAuthorizationException"));

@@ -72,7 +72,11 @@ class DistributionIT {
     private static List<String> jars() throws IOException {
         List<String> jars = new ArrayList<>();
         for (Path folder : List.of(
-                DISTRIBUTION.resolve("lib"), DISTRIBUTION.resolve("bundles"), ENGINE_LIBRARIES, PROMETHEUS_LIBRARIES)) {
+                DISTRIBUTION.resolve("lib"),
+                DISTRIBUTION.resolve("bundles"),
+                ENGINE_LIBRARIES,
+                PROMETHEUS_LIBRARIES,
+                Path.of("../bundles/shell/target/lib"))) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".jar"))

@@ -74,7 +74,9 @@ class DispatchSettingsTest {
         assertThatThrownBy(() -> settings.prepare(change(false, "num.io.threads", "5")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("Dynamic thread count update validation failed for num.io.threads=5, value should not be"
-                        + " greater than double the current value 2");
+                        + " greater than double the current value 2"
+                        + "; one change takes a thread count from half to double, so go in steps: 2, 4, 5"
+                        + " (in gregor shell, --stepwise takes them)");
     }
 
     @Test

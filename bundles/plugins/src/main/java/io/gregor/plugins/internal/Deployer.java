@@ -88,7 +88,7 @@ public final class Deployer implements Plugins {
         trials = new Trials(deployment);
         thread = new DeployerThread(state.turn(), new Shift());
         rollouts = new PluginRollouts(deployment, trials, thread, copies);
-        shown = new PluginListing(parts.servingStates(), parts.classSwitch());
+        shown = new PluginListing(context, parts.servingStates(), parts.classSwitch());
     }
 
     /**

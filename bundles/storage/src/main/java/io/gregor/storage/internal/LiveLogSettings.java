@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.config.ServerLogConfigs;
@@ -110,7 +111,13 @@ final class LiveLogSettings implements NodeReconfigurable {
         }
         LogCleaner cleaner = manager.cleaner();
         if (cleaner != null && change.keys().contains(CleanerConfig.LOG_CLEANER_THREADS_PROP)) {
-            cleaner.validateReconfiguration(new CleanerConfig(change.after().values()));
+            CleanerConfig wanted = new CleanerConfig(change.after().values());
+            try {
+                cleaner.validateReconfiguration(wanted);
+            } catch (ConfigException refused) {
+                int now = change.before().values().getInt(CleanerConfig.LOG_CLEANER_THREADS_PROP);
+                throw new ConfigException(refused.getMessage() + ThreadCounts.advice(now, wanted.numThreads));
+            }
         }
     }
 

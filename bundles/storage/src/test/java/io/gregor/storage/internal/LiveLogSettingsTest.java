@@ -135,7 +135,9 @@ class LiveLogSettingsTest {
 
             assertThatThrownBy(() -> change(store, "log.cleaner.threads", "3"))
                     .isInstanceOf(ConfigException.class)
-                    .hasMessage("Log cleaner threads cannot be increased to more than double the current value 1");
+                    .hasMessage("Log cleaner threads cannot be increased to more than double the current value 1"
+                            + "; one change takes a thread count from half to double, so go in steps: 1, 2, 3"
+                            + " (in gregor shell, --stepwise takes them)");
         }
     }
 

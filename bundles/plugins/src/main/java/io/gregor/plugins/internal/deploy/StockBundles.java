@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class StockBundles {
         return Stream.of(context.getBundles())
                 .filter(bundle -> name.equals(bundle.getSymbolicName()))
                 .filter(bundle -> !String.valueOf(bundle.getLocation()).startsWith(BundleInstaller.LOCATION))
+                .filter(bundle -> !ManualBundles.contain(bundle))
                 .max(Comparator.comparing((Bundle bundle) -> bundle.getState() == Bundle.ACTIVE)
                         .thenComparingLong(Bundle::getBundleId));
     }
