@@ -61,7 +61,7 @@ final class ProcessLogging {
         LogbackFile followed = new LogbackFile(context, file, operator, () -> {
             output.applyTo(context, console);
             PrintableEncoder.applyTo(context);
-            RepeatedLines.applyTo(context);
+            RepeatedLines.applyTo(context, LogOutput.appenders(context));
         });
         followed.start();
         reload = followed;

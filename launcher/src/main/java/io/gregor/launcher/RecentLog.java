@@ -52,6 +52,8 @@ final class RecentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     /** Joins the loggers that write where the root logger does, which leaves out the request and audit logs. */
     private void attach(LoggerContext context) {
+        clearAllFilters();
+        RepeatedLines.applyTo(context, List.of(this));
         start();
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.iteratorForAppenders().forEachRemaining(appender -> join(context, appender));

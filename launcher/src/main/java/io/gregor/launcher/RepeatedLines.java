@@ -49,8 +49,8 @@ final class RepeatedLines extends Filter<ILoggingEvent> {
     }
 
     /** Gives each appender a filter, until Logback reads its configuration again. */
-    static void applyTo(LoggerContext context) {
-        List<RepeatedLines> filters = LogOutput.appenders(context).stream()
+    static void applyTo(LoggerContext context, List<Appender<ILoggingEvent>> appenders) {
+        List<RepeatedLines> filters = appenders.stream()
                 .map(appender -> new RepeatedLines(context, appender))
                 .toList();
         filters.forEach(filter -> filter.appender.addFilter(filter));

@@ -9,6 +9,7 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,22 @@ class RecentLogTest {
 
         assertThat(texts()).hasSize(RecentLog.KEPT + 1).endsWith("warned");
         assertThat(texts().get(0)).hasSize(RecentLog.LONGEST_CHARS + 3);
+    }
+
+    @Test
+    void aRepeatedWarningDoesNotPushOutItsCause() {
+        Logger logger = context.getLogger("own");
+        logger.error("the cause");
+        for (int i = 0; i < RecentLog.KEPT * 2; i++) {
+            logger.warn("again");
+        }
+
+        assertThat(texts()).endsWith("the cause");
+    }
+
+    @AfterEach
+    void stop() {
+        context.stop();
     }
 
     private List<String> texts() {

@@ -12,9 +12,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jline.reader.impl.history.DefaultHistory;
 
-/** The lines typed so far, without those that may have a secret. Owned by the main thread. */
+/**
+ * The lines typed so far. Only the node knows which keys are public, so no line with the value of a setting reaches the
+ * file. Owned by the main thread.
+ */
 final class PrivateHistory extends DefaultHistory {
-    /** The words by which the node tells a secret key, here anywhere in the line. */
+    /** The end of a key with a dot in it, which tells a setting from a filter or an option. */
+    private static final Pattern SETTING = Pattern.compile("\\.[\\w-]*+['\"]?=");
+
+    /** Such a line does not come back even in this session. */
     private static final Pattern SOUNDS_SECRET =
             Pattern.compile("(?i)password|passphrase|secret|token|jaas|credential|keystore\\.key|private.?key");
 
@@ -23,6 +29,11 @@ final class PrivateHistory extends DefaultHistory {
         if (!SOUNDS_SECRET.matcher(line).find()) {
             super.add(time, line);
         }
+    }
+
+    @Override
+    public boolean isPersistable(Entry entry) {
+        return !SETTING.matcher(entry.line()).find();
     }
 
     /** Returns the user's file with mode 0600, or empty if it cannot be made. It is not in a node's home, which may be another user's. */

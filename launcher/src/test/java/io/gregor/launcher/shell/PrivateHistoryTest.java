@@ -3,11 +3,17 @@ package io.gregor.launcher.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.jline.reader.History;
+import org.jline.reader.LineReader;
+import org.jline.reader.LineReaderBuilder;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +28,25 @@ class PrivateHistoryTest {
         history.add("topic:list");
 
         assertThat(history).extracting(History.Entry::line).containsExactly("topic:list");
+    }
+
+    @Test
+    void theValueOfASettingIsRememberedButNotStored(@TempDir Path home) throws IOException {
+        Path file = home.resolve("history");
+        PrivateHistory history = new PrivateHistory();
+        try (Terminal terminal = new DumbTerminal(InputStream.nullInputStream(), OutputStream.nullOutputStream())) {
+            history.attach(LineReaderBuilder.builder()
+                    .terminal(terminal)
+                    .variable(LineReader.HISTORY_FILE, file)
+                    .build());
+
+            history.add("config:set rsm.config.account.key=x");
+            history.add("connection:list listener=EXTERNAL");
+            history.save();
+        }
+
+        assertThat(history).hasSize(2);
+        assertThat(file).content().contains("connection:list").doesNotContain("config:set");
     }
 
     @Test

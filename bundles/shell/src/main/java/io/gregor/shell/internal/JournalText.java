@@ -112,7 +112,8 @@ public record JournalText(List<JournalEntry> entries) {
                 .orElseGet(Preview::none);
     }
 
-    static boolean isLast(JournalEntry entry) {
+    /** Whether an undo without a number may mean this entry. */
+    public static boolean isLast(JournalEntry entry) {
         String result = entry.result();
         return entry.isOfSettings()
                 && result.startsWith("applied")

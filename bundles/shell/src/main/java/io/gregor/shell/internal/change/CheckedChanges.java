@@ -1,7 +1,10 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.change;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Proposal;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.ConfigEdit;
+import io.gregor.shell.internal.JournalText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
