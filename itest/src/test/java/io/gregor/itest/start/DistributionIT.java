@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class DistributionIT {
     private static final Path ENGINE_LIBRARIES = Path.of("../bundles/engine/target/lib");
     private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/prometheus/target/lib");
+    private static final Path PLUGINS_LIBRARIES = Path.of("../bundles/plugins/target/lib");
 
     @Test
     void archiveHasTheManualAndTheLicences() throws IOException {
@@ -72,7 +73,11 @@ class DistributionIT {
     private static List<String> jars() throws IOException {
         List<String> jars = new ArrayList<>();
         for (Path folder : List.of(
-                DISTRIBUTION.resolve("lib"), DISTRIBUTION.resolve("bundles"), ENGINE_LIBRARIES, PROMETHEUS_LIBRARIES)) {
+                DISTRIBUTION.resolve("lib"),
+                DISTRIBUTION.resolve("bundles"),
+                ENGINE_LIBRARIES,
+                PROMETHEUS_LIBRARIES,
+                PLUGINS_LIBRARIES)) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".jar"))

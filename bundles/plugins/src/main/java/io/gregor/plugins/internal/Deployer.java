@@ -98,7 +98,7 @@ public final class Deployer implements Plugins {
     public void start() {
         deployment.restore(Objects.requireNonNull(snapshot.get()));
         shown.replace(deployment.shown());
-        parts.installer().renewIsolationHook();
+        parts.installer().renewHooks();
         PluginsState.Reports reports = parts.state().reports();
         Runnable onAdded = () -> thread.submit(this::takeReport);
         reports.onAdded().set(onAdded);

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -21,6 +22,9 @@ import org.osgi.framework.wiring.BundleWiring;
  * version it takes the loading out of the pause. Immutable; any thread.
  */
 final class ClassLinks {
+    /** Gregor's code, and the library with which a replaced version of this bundle still weaves its plugins' classes. */
+    private static final List<String> ROOTS = List.of("/io/gregor", "/org/objectweb");
+
     /** As a class file's constants and descriptors spell it. A match that is no class is not found, without harm. */
     private static final Pattern CLASS_NAME = Pattern.compile("(?:io|org|com|javax?)(?:/[a-z]\\w*)+/[A-Z][\\w$]*");
 
@@ -36,8 +40,10 @@ final class ClassLinks {
             return;
         }
         Set<String> constants = new HashSet<>();
-        for (URL file : wiring.findEntries("/io/gregor", "*.class", BundleWiring.FINDENTRIES_RECURSE)) {
-            addConstants(file, constants);
+        for (String root : ROOTS) {
+            for (URL file : wiring.findEntries(root, "*.class", BundleWiring.FINDENTRIES_RECURSE)) {
+                addConstants(file, constants);
+            }
         }
         Set<String> names = new HashSet<>();
         for (String constant : constants) {

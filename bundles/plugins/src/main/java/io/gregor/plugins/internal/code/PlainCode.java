@@ -1,10 +1,15 @@
 package io.gregor.plugins.internal.code;
 
+import io.gregor.internal.context.PluginContext;
+import io.gregor.internal.context.PluginLibraries;
 import io.gregor.internal.handover.PluginsState.PluginCode;
+import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +17,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>the JDK, SLF4J, and the engine for the packages whose objects pass between the node and the plugin
- *   <li>the plugin's jars
+ *   <li>the plugin's folder and jars, whose classes pass the {@link Weaver}
  *   <li>the engine's other libraries, which Kafka has in {@code libs/}
  *   <li>the imports of the plugin's bundle
  * </ol>
@@ -42,22 +48,29 @@ public final class PlainCode extends URLClassLoader implements PluginCode {
     }
 
     private final PluginCode imports;
+    private final List<Path> folders;
+    private final ClassFiles files = new ClassFiles();
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
     /** The engine's databind would neither link with another core, nor notice annotations of another class loader. */
     private final boolean hasOwnJackson;
 
-    /** Reads the jars in this order. They must stay unchanged while the loader is reachable. */
-    public PlainCode(String name, List<Path> jars, PluginCode imports) throws MalformedURLException {
-        super(name, toUrls(jars), getPlatformClassLoader());
+    /**
+     * Reads the folders and jars in this order. They must stay unchanged while the loader is reachable.
+     *
+     * @param name the plugin's name, a space, and its version
+     */
+    public PlainCode(String name, List<Path> classPath, PluginCode imports) throws MalformedURLException {
+        super(name, toUrls(classPath), getPlatformClassLoader());
+        this.folders = classPath.stream().filter(Files::isDirectory).toList();
         this.imports = imports;
         this.hasOwnJackson = has(JACKSON + "databind.ObjectMapper");
     }
 
-    private static URL[] toUrls(List<Path> jars) throws MalformedURLException {
-        URL[] urls = new URL[jars.size()];
+    private static URL[] toUrls(List<Path> classPath) throws MalformedURLException {
+        URL[] urls = new URL[classPath.size()];
         for (int i = 0; i < urls.length; i++) {
-            urls[i] = jars.get(i).toUri().toURL();
+            urls[i] = classPath.get(i).toUri().toURL();
         }
         return urls;
     }
@@ -68,12 +81,48 @@ public final class PlainCode extends URLClassLoader implements PluginCode {
         if (name.startsWith("org.slf4j.")) {
             return Logger.class.getClassLoader().loadClass(name);
         }
-        boolean isOwn = has(name);
-        Class<?> shared = !isOwn || isSharedWithEngine(name) ? fromEngine(name) : null;
+        if (name.startsWith(Weaver.PACKAGE + ".")) {
+            return PluginContext.class.getClassLoader().loadClass(name);
+        }
+        URL own = findResource(PluginCode.entry(name));
+        Class<?> shared = own == null || isSharedWithEngine(name) ? fromEngine(name) : null;
         if (shared != null) {
             return shared;
         }
-        return isOwn ? super.findClass(name) : imported(name);
+        return own == null ? imported(name) : define(name, own);
+    }
+
+    private Class<?> define(String name, URL place) throws ClassNotFoundException {
+        ClassFiles.ClassFile file;
+        try {
+            file = files.read(place, name);
+        } catch (IOException | URISyntaxException unreadable) {
+            throw new ClassNotFoundException(name, unreadable);
+        }
+        String inPackage = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        if (file.manifest() != null && !inPackage.isEmpty() && getDefinedPackage(inPackage) == null) {
+            try {
+                definePackage(inPackage, file.manifest(), file.source().getLocation());
+            } catch (IllegalArgumentException definedMeanwhile) {
+                // Another thread has loaded a class of this package.
+            }
+        }
+        byte[] woven = Weaver.weave(name, file.bytes());
+        return defineClass(name, woven, 0, woven.length, file.source());
+    }
+
+    /** Searches the plugin's folder, and then {@code java.library.path}. */
+    @Override
+    protected @Nullable String findLibrary(String name) {
+        Stream<Path> ofJvm = Stream.of(
+                        System.getProperty("java.library.path", "").split(File.pathSeparator))
+                .map(Path::of);
+        return Stream.concat(folders.stream(), ofJvm)
+                .map(folder -> folder.resolve(System.mapLibraryName(name)).toAbsolutePath())
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(file -> PluginLibraries.loadable(file.toString()))
+                .orElse(null);
     }
 
     private boolean isSharedWithEngine(String name) {

@@ -1,4 +1,4 @@
-/** Loads the classes of one plugin, from a bundle or from plain jars. Nothing here checks or installs a jar. */
+/** Loads the classes of one plugin, from a bundle or from plain jars, and weaves them. Nothing here checks or installs a jar. */
 @NullMarked
 package io.gregor.plugins.internal.code;
 

@@ -1,7 +1,11 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.internal.context.PluginBeans;
+import io.gregor.internal.context.PluginContext;
 import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.BundleCode;
+import io.gregor.plugins.internal.code.BundleWeaving;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PlainManifest;
 import io.gregor.plugins.internal.jar.RefusedJarException;
@@ -15,7 +19,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
+import org.osgi.framework.BundleReference;
 import org.osgi.framework.hooks.resolver.ResolverHookFactory;
+import org.osgi.framework.hooks.weaving.WeavingHook;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Installs, starts, stops and uninstalls the bundles of plugins. Owned by the deployer thread. */
 public final class BundleInstaller {
     /** The prefix of every plugin's bundle location. */
-    public static final String LOCATION = "plugin:";
+    public static final String LOCATION = PluginContext.LOCATION;
 
     /** At shutdown, plugins stop after the listeners have stopped taking requests and before dispatch stops. */
     private static final int START_LEVEL = 45;
@@ -56,6 +62,7 @@ public final class BundleInstaller {
                 plugin.installed(made); // so that it is uninstalled if its jars fail
                 plugin.installed(made, plainCopies.load(plugin.toString(), taken, new BundleCode(made)));
             } else {
+                lasting.offer(WeavingHook.class, new BundleWeaving(), Map.of());
                 plugin.installed(install(plugin, Files.newInputStream(taken.copy())));
             }
         } finally {
@@ -80,8 +87,9 @@ public final class BundleInstaller {
         lasting.offer(ResolverHookFactory.class, new VersionIsolationHook(), Map.of());
     }
 
-    /** Takes over the resolver hook of a previous deployer. Any thread. */
-    public void renewIsolationHook() {
+    /** Takes over the hooks of a previous deployer. Any thread. */
+    public void renewHooks() {
+        lasting.renew(WeavingHook.class, new BundleWeaving());
         lasting.renew(ResolverHookFactory.class, new VersionIsolationHook());
     }
 
@@ -116,6 +124,7 @@ public final class BundleInstaller {
         if (bundle == null) {
             return true;
         }
+        PluginCode code = plugin.code();
         if (!plugin.isStock()) {
             plugin.installed(null);
         }
@@ -125,6 +134,8 @@ public final class BundleInstaller {
                     bundle.stop(Bundle.STOP_TRANSIENT);
                 } else {
                     bundle.uninstall();
+                    PluginBeans.giveBack(loader ->
+                            loader.equals(code) || (loader instanceof BundleReference of && of.getBundle() == bundle));
                 }
                 return bundle;
             });

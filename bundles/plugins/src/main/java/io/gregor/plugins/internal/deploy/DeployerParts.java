@@ -22,6 +22,7 @@ public record DeployerParts(
         RoleServingStates servingStates,
         ReplacedPluginDrainer drainer,
         ClassSwitch classSwitch,
+        UncalledFilters uncalledFilters,
         DeployReport report,
         PluginsState state) {
     /**
@@ -55,6 +56,7 @@ public record DeployerParts(
                 servingStates,
                 new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs),
                 new ClassSwitch(config),
+                new UncalledFilters(servingStates, config),
                 new DeployReport(state.bound().journal()),
                 state);
     }

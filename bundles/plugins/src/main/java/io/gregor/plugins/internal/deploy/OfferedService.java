@@ -19,9 +19,11 @@ import org.osgi.framework.ServiceReference;
  * @param types its interfaces
  * @param keys the API keys of a handler or filter
  * @param roles the roles that it serves; empty means the broker
+ * @param listeners the listeners of a filter; empty means all
  * @param ranking its {@code service.ranking}
  */
-public record OfferedService(String bundle, List<String> types, Set<String> keys, Set<String> roles, int ranking) {
+public record OfferedService(
+        String bundle, List<String> types, Set<String> keys, Set<String> roles, Set<String> listeners, int ranking) {
     private static final String KEY = "api.key";
 
     /** The services of a bundle. */
@@ -39,6 +41,7 @@ public record OfferedService(String bundle, List<String> types, Set<String> keys
                 List.copyOf(all(service.getProperty(Constants.OBJECTCLASS))),
                 all(service.getProperty(KEY)),
                 all(service.getProperty(Role.PROPERTY)),
+                all(service.getProperty("listener")),
                 ranking instanceof Integer number ? number : 0);
     }
 

@@ -28,7 +28,7 @@ final class PlainCopies {
         Path kept = Files.move(
                 taken.copy(),
                 taken.copy().resolveSibling("loaded-" + taken.copy().getFileName()));
-        PlainCode code = new PlainCode(name, PluginFolder.jars(kept), imports);
+        PlainCode code = new PlainCode(name, PluginFolder.classPath(kept), imports);
         loaders.put(kept, new WeakReference<>(code));
         return code;
     }

@@ -89,12 +89,20 @@ public final class PluginSwitcher {
         if (serving != null && serving.state() == State.WAITING) {
             Readiness readiness = parts.readinessCheck().check(Objects.requireNonNull(serving.bundle()), null);
             if (readiness.kind() == Readiness.Kind.READY) {
-                serving.become(State.LIVE, "", time.milliseconds());
+                becomeLive(serving);
             } else {
                 serving.become(State.WAITING, readiness.reason() + "; " + readiness.advice(), time.milliseconds());
             }
+        } else if (serving != null && serving.state() == State.LIVE) {
+            becomeLive(serving);
         }
         return all.candidate() != null;
+    }
+
+    /** A version with a filter that no request reaches serves, but waits, for instance for a listener or a handler. */
+    private void becomeLive(PluginBundle serving) {
+        String reason = parts.uncalledFilters().reason(serving).orElse("");
+        serving.become(reason.isEmpty() ? State.LIVE : State.WAITING, reason, time.milliseconds());
     }
 
     /** Installs a superseded version again, from the current content of its file. */
@@ -201,7 +209,11 @@ public final class PluginSwitcher {
         next.times().done("switch", time.nanoseconds());
         all.candidate(null);
         all.serve(next);
-        next.become(state, reason, time.milliseconds());
+        if (state == State.LIVE) {
+            becomeLive(next);
+        } else {
+            next.become(state, reason, time.milliseconds());
+        }
         drain(previous);
         parts.report().serves(next, previous, next.sinceDropMs(time.milliseconds()));
         next.served();
@@ -233,7 +245,7 @@ public final class PluginSwitcher {
             parts.servingStates()
                     .update(Map.of(tried.bundleId(), ServingState.LIVE, previous.bundleId(), ServingState.REPLACED));
         }
-        tried.become(State.LIVE, "", time.milliseconds());
+        becomeLive(tried);
         drain(previous);
         if (candidate != null) {
             discard(candidate);
@@ -250,7 +262,8 @@ public final class PluginSwitcher {
     }
 
     /** Marks a version as broken and uninstalls it. The serving version continues. */
-    void broken(PluginVersions all, PluginBundle plugin, RefusedJarException why) {
+    void broken(PluginVersions all, PluginBundle plugin, RefusedJarException refusal) {
+        RefusedJarException why = all.serving() == null ? refusal : HeldResources.explain(refusal);
         if (all.candidate() == plugin) {
             all.candidate(null);
         }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Holds the serving state of every bundle, and passes changes to the dispatcher of each role and to each
@@ -73,12 +74,29 @@ public final class RoleServingStates {
 
     /** The disabled filters of a bundle, each with the reason. */
     public List<String> disabledFilters(String nameAndVersion) {
-        return views.stream()
-                .flatMap(view -> view.filterRows().stream())
-                .filter(row -> row.bundle().equals(nameAndVersion) && row.state() == FilterRow.State.OUT)
+        return disabled(nameAndVersion)
                 .map(row -> row.name() + " (" + row.reason() + ")")
                 .distinct()
                 .toList();
+    }
+
+    /** Why filters of a bundle were disabled before their first call, which is for their properties. */
+    List<String> invalidFilters(String nameAndVersion) {
+        return disabled(nameAndVersion)
+                .filter(row -> row.calls() == 0 && row.faults() == 0)
+                .map(FilterRow::reason)
+                .toList();
+    }
+
+    private Stream<FilterRow> disabled(String nameAndVersion) {
+        return views.stream()
+                .flatMap(view -> view.filterRows().stream())
+                .filter(row -> row.bundle().equals(nameAndVersion) && row.state() == FilterRow.State.OUT);
+    }
+
+    /** Whether any role serves this API key. */
+    boolean hasHandler(int key) {
+        return views.stream().flatMap(view -> view.handlers().stream()).anyMatch(row -> row.apiKey() == key);
     }
 
     /** Whether each of these roles has a dispatcher. */

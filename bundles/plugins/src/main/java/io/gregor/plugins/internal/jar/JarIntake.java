@@ -13,12 +13,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies a jar or a folder of jars to a private directory and checks the copy. The checked bytes are therefore the installed ones, even if
  * the file is overwritten meanwhile. Owned by the deployer thread.
  */
 public final class JarIntake {
+    private static final Logger LOGGER = LoggerFactory.getLogger(JarIntake.class);
+
     private final Path copies;
     private final List<JarCheck> checks = new CopyOnWriteArrayList<>();
     private @Nullable FileOwnership ownership;
@@ -48,7 +52,7 @@ public final class JarIntake {
      * A jar or folder that has passed all checks. Immutable.
      *
      * @param copy the private copy; the receiver deletes it
-     * @param changedNs when the file, or any jar of the folder, was last created, changed or renamed
+     * @param changedNs when the file, or any file of the folder, was last created, changed or renamed
      */
     public record CheckedJar(Path copy, BundleManifest manifest, long changedNs) {
         /** Deletes the copy, if it is still there. */
@@ -92,19 +96,20 @@ public final class JarIntake {
         return Optional.of(new CheckedJar(copy, manifest, changedNs));
     }
 
-    /** The jars of a folder are a class path, whatever their manifests say. */
+    /** A folder and its jars are a class path, whatever their manifests say. */
     private Optional<CheckedJar> takeFolder(Path folder, Path copy) throws RefusedJarException, IOException {
         String before = PluginFolder.stamp(folder);
         long changedNs = changedNs(folder);
         List<Path> jars = new ArrayList<>();
-        for (Path jar : PluginFolder.jars(folder)) {
-            for (Path at = jar; at != null && !at.equals(folder); at = at.getParent()) {
+        List<Path> others = new ArrayList<>();
+        for (Path file : PluginFolder.files(folder)) {
+            for (Path at = file; at != null && !at.equals(folder); at = at.getParent()) {
                 ownership().check(at);
             }
-            changedNs = Math.max(changedNs, changedNs(jar));
-            Path one = copy.resolve(folder.relativize(jar));
+            changedNs = Math.max(changedNs, changedNs(file));
+            Path one = copy.resolve(folder.relativize(file));
             Files.createDirectories(Objects.requireNonNull(one.getParent()));
-            jars.add(Files.copy(jar, one));
+            (PluginFolder.isJar(file) ? jars : others).add(Files.copy(file, one));
         }
         if (!before.equals(PluginFolder.stamp(folder)) || !jars.stream().allMatch(JarCompleteness::isComplete)) {
             return Optional.empty();
@@ -119,7 +124,25 @@ public final class JarIntake {
                 throw new RefusedJarException("jar=" + copy.relativize(jar) + ": " + why.reason(), why.advice());
             }
         }
+        for (Path other : others) {
+            if (LooseFiles.isCode(other) && !passes(other)) {
+                Files.delete(other);
+                LOGGER.warn(
+                        "a file with unsigned code is left off its plugin's class path: file={}; put it into a signed jar",
+                        folder.resolve(copy.relativize(other)));
+            }
+        }
         return Optional.of(new CheckedJar(copy, PlainManifest.of(folder, jars), changedNs));
+    }
+
+    /** A file that is no jar passes only if no signature is required. */
+    private boolean passes(Path file) {
+        try {
+            check(file);
+            return true;
+        } catch (RefusedJarException | IOException unsigned) {
+            return false;
+        }
     }
 
     /** Applies the added checks, such as that of the signature, to a jar that nobody else can change. */

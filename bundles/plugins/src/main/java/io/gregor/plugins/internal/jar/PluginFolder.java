@@ -22,10 +22,21 @@ public final class PluginFolder {
         }
     }
 
-    /** The jars in the order of the class path, without hidden ones. For a jar, that jar. */
-    public static List<Path> jars(Path folder) throws IOException {
+    /** The folder itself, so that its files override those in the jars, and then its jars. For a jar, that jar. */
+    public static List<Path> classPath(Path folder) throws IOException {
+        return Stream.concat(Stream.of(folder), files(folder).stream().filter(PluginFolder::isJar))
+                .distinct()
+                .toList();
+    }
+
+    static boolean isJar(Path file) {
+        return file.toString().endsWith(".jar");
+    }
+
+    /** The files in the order of their paths, without hidden ones. For a file, that file. */
+    static List<Path> files(Path folder) throws IOException {
         return content(folder).stream()
-                .filter(file -> file.toString().endsWith(".jar") && Files.isRegularFile(file))
+                .filter(Files::isRegularFile)
                 .filter(file -> !("/" + folder.relativize(file)).contains("/."))
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.gregor.plugins.internal.named;
 
+import javax.management.JMException;
+
 /** Tells the operator why a plugin's class failed. Immutable. */
 public final class LoadFailure {
     private LoadFailure() {}
@@ -14,6 +16,7 @@ public final class LoadFailure {
             return "it needs the class " + root.getMessage()
                     + "; put the plugin's jar and the jars of its libraries into one folder in deploy/";
         }
-        return root.getMessage() == null || root instanceof LinkageError ? root.toString() : root.getMessage();
+        boolean isOnlyAName = root instanceof LinkageError || root instanceof JMException;
+        return root.getMessage() == null || isOnlyAName ? root.toString() : root.getMessage();
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +85,56 @@ class JarIntakeTest {
     void aPlainJarCannotReplaceABundleOfTheDistribution() {
         assertThatThrownBy(() -> intake.take(jar("io.gregor.handlers-data.jar")))
                 .hasMessageContaining("like those of Gregor's bundles");
+    }
+
+    @Test
+    void theFilesOfAFolderAreCopiedUnlessHidden() throws Exception {
+        jar("rules/a.jar");
+        for (String name : List.of("rules.properties", "conf/more.xml", "a/C.class", ".git/config")) {
+            file("rules/" + name);
+        }
+
+        assertThat(copied("rules")).containsExactly("a.jar", "a/C.class", "conf/more.xml", "rules.properties");
+    }
+
+    @Test
+    void looseCodeIsLeftOutIfSignaturesAreRequired() throws Exception {
+        jar("rules/a.jar");
+        jar("rules/archive.txt");
+        for (String name : List.of("rules.properties", "a/C.class", "librules.so", "lib/libz.so.1.2")) {
+            file("rules/" + name);
+        }
+        intake.add(jar -> {
+            if (!jar.endsWith("a.jar")) {
+                throw new RefusedJarException("it is not signed", "sign it");
+            }
+        });
+
+        assertThat(copied("rules")).containsExactly("a.jar", "rules.properties");
+    }
+
+    @Test
+    void aFolderIsRefusedIfOthersCanWriteToAFileBesideItsJars() throws Exception {
+        jar("rules/a.jar");
+        Path settings = file("rules/rules.properties");
+        Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-rw-rw-"));
+
+        assertThatThrownBy(() -> intake.take(deploy.resolve("rules")))
+                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.advice())
+                        .isEqualTo("chmod go-w " + settings));
+    }
+
+    private List<String> copied(String folder) throws Exception {
+        Path copy = intake.take(deploy.resolve(folder)).orElseThrow().copy();
+        return PluginFolder.files(copy).stream()
+                .map(file -> copy.relativize(file).toString())
+                .toList();
+    }
+
+    private Path file(String name) throws IOException {
+        Path file = deploy.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, "text");
     }
 
     private String named(Path file) throws Exception {

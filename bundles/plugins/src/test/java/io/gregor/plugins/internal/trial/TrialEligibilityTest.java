@@ -17,7 +17,7 @@ class TrialEligibilityTest {
     @Test
     void rolloutRefusesAServiceThatItsLiveVersionOutranks() {
         String type = "org.apache.kafka.server.authorizer.Authorizer";
-        List<OfferedService> live = List.of(new OfferedService("a", List.of(type), Set.of(), Set.of(), 5));
+        List<OfferedService> live = List.of(new OfferedService("a", List.of(type), Set.of(), Set.of(), Set.of(), 5));
 
         assertThatThrownBy(() -> TrialEligibility.checkRollout(List.of(service("a", type)), live, List.of()))
                 .hasMessageContaining("service.ranking=0 is below that of the live version, 5");
@@ -43,8 +43,8 @@ class TrialEligibilityTest {
 
     @Test
     void ignoresHandlersOfAnotherRole() {
-        OfferedService ofController =
-                new OfferedService("c", List.of(RequestHandler.class.getName()), Set.of("60"), Set.of("controller"), 5);
+        OfferedService ofController = new OfferedService(
+                "c", List.of(RequestHandler.class.getName()), Set.of("60"), Set.of("controller"), Set.of(), 5);
 
         assertThatCode(() -> TrialEligibility.check(List.of(handler("a", "60", 1)), List.of(ofController)))
                 .doesNotThrowAnyException();
@@ -68,10 +68,10 @@ class TrialEligibilityTest {
 
     private static OfferedService handler(String bundle, String key, int ranking) {
         return new OfferedService(
-                bundle, List.of(RequestHandler.class.getName()), Set.of(key), Set.of("broker"), ranking);
+                bundle, List.of(RequestHandler.class.getName()), Set.of(key), Set.of("broker"), Set.of(), ranking);
     }
 
     private static OfferedService service(String bundle, String type) {
-        return new OfferedService(bundle, List.of(type), Set.of(), Set.of(), 0);
+        return new OfferedService(bundle, List.of(type), Set.of(), Set.of(), Set.of(), 0);
     }
 }

@@ -98,6 +98,7 @@ class TrialsTest {
                 usual.servingStates(),
                 usual.drainer(),
                 usual.classSwitch(),
+                usual.uncalledFilters(),
                 usual.report(),
                 usual.state());
         Deployment deployment = new Deployment(context, home.resolve("deploy"), parts, () -> true);

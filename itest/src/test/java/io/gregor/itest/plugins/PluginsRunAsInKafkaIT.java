@@ -1,0 +1,129 @@
+package io.gregor.itest.plugins;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.plugins.filters.FaultyFilter;
+import io.gregor.itest.plugins.filters.FilterActivator;
+import io.gregor.itest.plugins.filters.SerializingFilter;
+import io.gregor.itest.plugins.filters.WorkingFilter;
+import io.gregor.itest.plugins.plain.RulesPolicy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What plugins take for granted on Kafka's class path. Each test has plugins of its own on one node. */
+class PluginsRunAsInKafkaIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    static Path home;
+
+    private static Path deploy;
+    private static GregorProcess node;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start() throws Exception {
+        deploy = Files.createDirectories(home.resolve("deploy"));
+        deployRules("rules-1", "first");
+        node = GregorProcess.start(home, "create.topic.policy.class.name=" + RulesPolicy.class.getName());
+        admin = ExtensionJars.admin(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        node.close();
+    }
+
+    @Test
+    void aPolicyHasItsServicesItsFilesAndItsMBeanInEachVersion() throws Exception {
+        assertRefusal("first bean=first");
+
+        deployRules("rules-2", "second");
+        awaitListed("rules +2.0.0 +live");
+        assertRefusal("second bean=second");
+
+        deployRules("rules-3", "bad");
+        awaitListed("rules +3.0.0 +broken .*the rules are bad");
+        assertRefusal("second bean=second");
+    }
+
+    @Test
+    void kafkasClientsFindABundlesSerializerAtItsStartAndInItsFilter() throws Exception {
+        bundle("sender").activator(SerializingFilter.class).writeTo(deploy.resolve("sender.jar"));
+
+        awaitListed("sender +1.0.0 +live");
+        assertThat(admin.describeCluster().clusterId().get()).isEqualTo("Own");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "login | api.key=17 | api.key=17 .SaslHandshake. is answered before the filters",
+                "listener | api.key=0,listener=plaintext | listener=plaintext is not among .* PLAINTEXT",
+                "principal | api.key=0,principal=alice | principal=alice must be"
+            })
+    void aFilterThatIsNeverCalledIsNotLive(String name, String properties, String reason) throws Exception {
+        bundle(name)
+                .activator(FilterActivator.class)
+                .classes(FaultyFilter.class, WorkingFilter.class)
+                .header(FilterActivator.FILTER, WorkingFilter.REFUSE.name())
+                .header(FilterActivator.PROPERTIES, properties)
+                .writeTo(deploy.resolve(name + ".jar"));
+
+        awaitListed(name + " +1.0.0 +waiting .*a filter is never called: .*" + reason);
+    }
+
+    private static PluginJar bundle(String name) {
+        return PluginJar.named(name, "1.0.0")
+                .imports(
+                        "io.gregor.api",
+                        "org.apache.kafka.clients.producer",
+                        "org.apache.kafka.common.message",
+                        "org.apache.kafka.common.protocol",
+                        "org.apache.kafka.common.requests",
+                        "org.apache.kafka.common.serialization",
+                        "org.osgi.framework");
+    }
+
+    private static void deployRules(String name, String settings) throws IOException {
+        Path hidden = Files.createDirectory(deploy.resolve("." + name));
+        PluginJar.plain()
+                .classes(RulesPolicy.class)
+                .text("META-INF/services/" + RulesPolicy.Rule.class.getName(), RulesPolicy.Refuse.class.getName())
+                .writeTo(hidden.resolve("rules.jar"));
+        Files.writeString(hidden.resolve(RulesPolicy.SETTINGS), settings);
+        Files.move(hidden, deploy.resolve(name));
+    }
+
+    private static void assertRefusal(String text) {
+        assertThatThrownBy(() -> admin.createTopics(List.of(new NewTopic("any", 1, (short) 1)))
+                        .all()
+                        .get())
+                .cause()
+                .isInstanceOf(PolicyViolationException.class)
+                .hasMessage(text);
+    }
+
+    private static void awaitListed(String pattern) {
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> assertThat(
+                        node.shell("plugin:list").output())
+                .containsPattern(pattern));
+    }
+}
