@@ -10,6 +10,7 @@ import io.gregor.itest.plugins.filters.FilterActivator;
 import io.gregor.itest.plugins.filters.SerializingFilter;
 import io.gregor.itest.plugins.filters.WorkingFilter;
 import io.gregor.itest.plugins.plain.RulesPolicy;
+import io.gregor.itest.update.NextRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,8 +55,13 @@ class PluginsRunAsInKafkaIT {
     void aPolicyHasItsServicesItsFilesAndItsMBeanInEachVersion() throws Exception {
         assertRefusal("first bean=first");
 
+        // The second version loads its rule after the deployer that installed it has been replaced.
+        Path release =
+                NextRelease.in(home, "9.0.1").changing(List.of("plugins")).directory();
+        update("update:apply " + release);
         deployRules("rules-2", "second");
         awaitListed("rules +2.0.0 +live");
+        update("update:undo");
         assertRefusal("second bean=second");
 
         deployRules("rules-3", "bad");
@@ -88,6 +94,11 @@ class PluginsRunAsInKafkaIT {
                 .writeTo(deploy.resolve(name + ".jar"));
 
         awaitListed(name + " +1.0.0 +waiting .*a filter is never called: .*" + reason);
+    }
+
+    private static void update(String command) {
+        GregorProcess.Finished reply = node.shell(command + " --for 100ms");
+        assertThat(reply.status()).as(reply.output()).isZero();
     }
 
     private static PluginJar bundle(String name) {
