@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class DistributionIT {
     private static final Path ENGINE_LIBRARIES = Path.of("../bundles/engine/target/lib");
     private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/prometheus/target/lib");
+    private static final Path PLUGINS_LIBRARIES = Path.of("../bundles/plugins/target/lib");
 
     @Test
     void archiveHasTheManualAndTheLicences() throws IOException {
@@ -76,6 +77,7 @@ class DistributionIT {
                 DISTRIBUTION.resolve("bundles"),
                 ENGINE_LIBRARIES,
                 PROMETHEUS_LIBRARIES,
+                PLUGINS_LIBRARIES,
                 Path.of("../bundles/shell/target/lib"))) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
