@@ -68,7 +68,7 @@ public final class PluginDrivers {
             return;
         }
         List<Registered> all = PluginContext.of(driver.getClass()).drivers.registered;
-        for (Registered one : all) {
+        for (Registered one : List.copyOf(all)) {
             if (one.driver() == driver && all.remove(one)) {
                 DriverManager.deregisterDriver(one.weak());
                 if (one.action() != null) {
