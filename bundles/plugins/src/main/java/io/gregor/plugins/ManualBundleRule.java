@@ -1,7 +1,9 @@
 package io.gregor.plugins;
 
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.plugin.ManualBundles;
+import io.gregor.plugins.internal.deploy.LastingServices;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.io.IOException;
@@ -15,14 +17,15 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Where signatures are required, gives a jar that is installed by hand the checks of a jar in {@code deploy/}. The
- * framework reads the file again afterwards, which is safe because no other user can change it. Shared: any thread; one
- * jar is checked at a time.
+ * Treats a jar that is installed by hand like one in {@code deploy/}: its classes are woven, and it is checked where
+ * signatures are required. The framework reads the file again afterwards, which is safe because no other user can
+ * change it. Shared: any thread; one jar is checked at a time.
  */
 @Component
 public final class ManualBundleRule implements ManualBundles {
     private static final String KEY = GregorConfigs.PLUGIN_TRUSTSTORE_LOCATION_CONFIG;
 
+    private final LastingServices lasting;
     private final JarIntake intake;
     private final boolean isRequired;
 
@@ -30,6 +33,8 @@ public final class ManualBundleRule implements ManualBundles {
     @Activate
     public ManualBundleRule(
             BundleContext context, @Reference DeployedBundles deployed, @Reference PluginSignatures signatures) {
+        lasting = new LastingServices(
+                Handover.NODE.lasting(context), deployed.state().services());
         AbstractConfig settings = deployed.state().start().settings().get();
         String store = settings == null ? null : settings.getString(KEY);
         isRequired = settings == null || (store != null && !store.isBlank());
@@ -39,6 +44,7 @@ public final class ManualBundleRule implements ManualBundles {
 
     @Override
     public synchronized void admit(String location) {
+        lasting.weaveBundles();
         if (!isRequired) {
             return;
         }

@@ -77,6 +77,16 @@ class PluginsRunAsInKafkaIT {
         assertThat(admin.describeCluster().clusterId().get()).isEqualTo("Own");
     }
 
+    @Test
+    void kafkasClientsFindTheSerializerOfABundleThatIsInstalledByHand() throws Exception {
+        Path jar = home.resolve("hand.jar");
+        bundle("hand").activator(SerializingFilter.class).writeTo(jar);
+
+        GregorProcess.Finished reply = node.shell("felix:start " + jar.toUri() + "; felix:uninstall (bundle hand)");
+
+        assertThat(reply.status()).as(reply.output()).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

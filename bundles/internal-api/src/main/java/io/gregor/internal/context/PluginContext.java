@@ -1,6 +1,7 @@
 package io.gregor.internal.context;
 
 import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.plugin.ManualBundles;
 import java.lang.ref.WeakReference;
 import java.net.URLClassLoader;
 import java.util.Collections;
@@ -123,7 +124,9 @@ public final class PluginContext {
     static @Nullable PluginContext current() {
         return STACK.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
                         .filter(type -> type.getClassLoader() instanceof PluginCode
-                                || isOfDeployedBundle(type.getClassLoader()))
+                                || isOfDeployedBundle(type.getClassLoader())
+                                || (type.getClassLoader() instanceof BundleReference of
+                                        && ManualBundles.contain(of.getBundle())))
                         .findFirst())
                 .map(BY_CLASS::get)
                 .orElse(null);

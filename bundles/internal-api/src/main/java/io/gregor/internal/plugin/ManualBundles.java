@@ -17,7 +17,7 @@ public interface ManualBundles {
             Pattern.compile("(?s)plugin:.*|(reference|classpath):file:.*/bundles/\\d\\d/[^/]+|file:.*#\\d+");
 
     /**
-     * Checks the jar at a URL before it is installed, if the node requires signatures. Reads the jar.
+     * Prepares the node for the jar at a URL, before it is installed. Reads and checks it if signatures are required.
      *
      * @throws IllegalArgumentException with the reason and the way out, if it must not be installed
      */

@@ -8,7 +8,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.RaftRequest;
@@ -20,15 +19,14 @@ import org.apache.kafka.raft.VoterSet;
  * for a new leader, so a broker would lose the quorum once those controllers have moved or been replaced. Shared: any
  * thread.
  */
-final class BootstrapFallback implements NetworkChannel {
-    private final NetworkChannel channel;
+final class BootstrapFallback extends ChannelInFront {
     private final Supplier<VoterSet> voters;
 
     /** Where the requests for a bootstrap server go. A substitute has the server's id, and so its connection. */
     private final Map<Node, Node> substitutes = new ConcurrentHashMap<>();
 
     BootstrapFallback(NetworkChannel channel, Supplier<VoterSet> voters) {
-        this.channel = channel;
+        super(channel);
         this.voters = voters;
     }
 
@@ -59,18 +57,4 @@ final class BootstrapFallback implements NetworkChannel {
         int choice = ThreadLocalRandom.current().nextInt(candidates.size() + 1);
         return choice == candidates.size() || candidates.contains(server) ? server : candidates.get(choice);
     }
-
-    @Override
-    public int newCorrelationId() {
-        return channel.newCorrelationId();
-    }
-
-    @Override
-    public ListenerName listenerName() {
-        return channel.listenerName();
-    }
-
-    /** Does nothing: the channel's owner closes it. */
-    @Override
-    public void close() {}
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
@@ -28,13 +27,12 @@ import org.slf4j.LoggerFactory;
  * another quorum looks to Raft like a server that is down. The check is one more fetch, after each change of leader and
  * each failed fetch. Shared: any thread.
  */
-final class LeaderCheck implements NetworkChannel {
+final class LeaderCheck extends ChannelInFront {
     /** A deposed leader resigns after 1.5 fetch timeouts. One that leads in an old epoch for this long is not deposed. */
     static final int DEPOSED_FETCH_TIMEOUTS = 5;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LeaderCheck.class);
 
-    private final NetworkChannel channel;
     private final QuorumFetches fetches;
     private final RaftLog log;
     private final OwnQuorum quorum;
@@ -57,7 +55,7 @@ final class LeaderCheck implements NetworkChannel {
     }
 
     LeaderCheck(NetworkChannel channel, RaftLog log, OwnQuorum quorum, Time time) {
-        this.channel = channel;
+        super(channel);
         this.fetches = new QuorumFetches(channel, quorum.clusterId());
         this.log = log;
         this.quorum = quorum;
@@ -150,18 +148,4 @@ final class LeaderCheck implements NetworkChannel {
                 RaftUtil.errorResponse(ApiKeys.FETCH, Errors.BROKER_NOT_AVAILABLE),
                 response.source());
     }
-
-    @Override
-    public int newCorrelationId() {
-        return channel.newCorrelationId();
-    }
-
-    @Override
-    public ListenerName listenerName() {
-        return channel.listenerName();
-    }
-
-    /** Does nothing: the channel's owner closes it. */
-    @Override
-    public void close() {}
 }

@@ -17,7 +17,6 @@ import org.apache.kafka.common.message.EndQuorumEpochResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.VoteResponseData;
-import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -31,8 +30,7 @@ import org.apache.kafka.raft.RaftUtil;
  * this node's id. Raft would log each of their responses, or fail on it. They look to Raft like servers that are down.
  * Shared: any thread.
  */
-final class ServerCheck implements NetworkChannel {
-    private final NetworkChannel channel;
+final class ServerCheck extends ChannelInFront {
     private final Function<Node, Optional<NodeApiVersions>> versions;
     private final QuorumFetches fetches;
     private final Self self;
@@ -51,7 +49,7 @@ final class ServerCheck implements NetworkChannel {
 
     /** The function gives the API versions of a server while it is connected. */
     ServerCheck(NetworkChannel channel, Function<Node, Optional<NodeApiVersions>> versions, Self self) {
-        this.channel = channel;
+        super(channel);
         this.versions = versions;
         this.fetches = new QuorumFetches(channel, self.clusterId());
         this.self = self;
@@ -151,18 +149,4 @@ final class ServerCheck implements NetworkChannel {
                 RaftUtil.errorResponse(ApiKeys.forId(request.data().apiKey()), Errors.BROKER_NOT_AVAILABLE),
                 request.destination());
     }
-
-    @Override
-    public int newCorrelationId() {
-        return channel.newCorrelationId();
-    }
-
-    @Override
-    public ListenerName listenerName() {
-        return channel.listenerName();
-    }
-
-    /** Does nothing: the channel's owner closes it. */
-    @Override
-    public void close() {}
 }

@@ -62,7 +62,7 @@ public final class BundleInstaller {
                 plugin.installed(made); // so that it is uninstalled if its jars fail
                 plugin.installed(made, plainCopies.load(plugin.toString(), taken, new BundleCode(made)));
             } else {
-                lasting.offer(WeavingHook.class, new BundleWeaving(), Map.of());
+                lasting.weaveBundles();
                 plugin.installed(install(plugin, Files.newInputStream(taken.copy())));
             }
         } finally {

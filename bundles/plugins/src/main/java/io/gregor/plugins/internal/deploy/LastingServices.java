@@ -2,9 +2,11 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.handover.PluginsState.Lasting;
 import io.gregor.internal.handover.Relay;
+import io.gregor.plugins.internal.code.BundleWeaving;
 import java.util.Map;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.hooks.weaving.WeavingHook;
 
 /**
  * The services that stay registered while this bundle is stopped or replaced. Each version directs them to its own
@@ -29,6 +31,13 @@ public record LastingServices(BundleContext context, Map<String, Lasting> byType
                         relay, context.registerService(type, relay.proxy(), FrameworkUtil.asDictionary(properties))));
         if (known != null) {
             known.registration().unregister(); // the bundle that exports the interface has been refreshed
+        }
+    }
+
+    /** Has the classes of plugins' bundles woven from now on. A node without such bundles has no hook. Any thread. */
+    public void weaveBundles() {
+        synchronized (byType) {
+            offer(WeavingHook.class, new BundleWeaving(), Map.of());
         }
     }
 
