@@ -14,6 +14,7 @@ import org.osgi.service.log.LogEntry;
 import org.osgi.service.log.LogLevel;
 import org.osgi.service.log.LogListener;
 import org.osgi.service.log.LogReaderService;
+import org.osgi.service.log.LogService;
 import org.slf4j.LoggerFactory;
 
 /** Offers the {@link RecentLog} as the service that {@code felix:log} reads. It notifies no listeners. Immutable. */
@@ -65,11 +66,16 @@ record RecentLogReader(RecentLog log, Bundle framework) implements LogReaderServ
             return null;
         }
 
-        /** The old numbers of the levels, which Gogo asks for, are their ordinals. */
+        /** The old numbers of the levels, which Gogo asks for. */
         @Override
-        @Deprecated
+        @SuppressWarnings("deprecation")
         public int getLevel() {
-            return Math.min(getLogLevel().ordinal(), LogLevel.DEBUG.ordinal());
+            return switch (getLogLevel()) {
+                case AUDIT, ERROR -> LogService.LOG_ERROR;
+                case WARN -> LogService.LOG_WARNING;
+                case INFO -> LogService.LOG_INFO;
+                case DEBUG, TRACE -> LogService.LOG_DEBUG;
+            };
         }
 
         /** On one line, so that no text of a client looks like an entry. */
