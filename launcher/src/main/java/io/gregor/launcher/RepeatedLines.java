@@ -37,14 +37,14 @@ final class RepeatedLines extends Filter<ILoggingEvent> {
     /** A line, without holding all of a long one. */
     private record Line(String logger, Level level, String beginning, int hash) {}
 
-    private final LoggerContext context;
+    private final LoggerContext loggers;
     private final Appender<ILoggingEvent> appender;
 
     @GuardedBy("this")
     private final Map<Line, Long> counts = new HashMap<>();
 
-    RepeatedLines(LoggerContext context, Appender<ILoggingEvent> appender) {
-        this.context = context;
+    RepeatedLines(LoggerContext loggers, Appender<ILoggingEvent> appender) {
+        this.loggers = loggers;
         this.appender = appender;
     }
 
@@ -60,10 +60,15 @@ final class RepeatedLines extends Filter<ILoggingEvent> {
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
-        Level least = event.getLoggerName().startsWith("org.apache.kafka.") ? Level.INFO : Level.WARN;
-        return event.getLevel().isGreaterOrEqual(least) && count(line(event)) > PASSES
-                ? FilterReply.DENY
-                : FilterReply.NEUTRAL;
+        return isCounted(event) && count(line(event)) > PASSES ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+
+    /** The records that the controller replays are the cluster's history, in which the order matters. */
+    private static boolean isCounted(ILoggingEvent event) {
+        return event.getLevel().isGreaterOrEqual(Level.WARN)
+                || (event.getLevel().equals(Level.INFO)
+                        && event.getLoggerName().startsWith("org.apache.kafka.")
+                        && !String.valueOf(event.getFormattedMessage()).contains("] Replayed "));
     }
 
     private static Line line(ILoggingEvent event) {
@@ -90,7 +95,7 @@ final class RepeatedLines extends Filter<ILoggingEvent> {
         counts.replaceAll((line, count) -> {
             String text = "repeated in the last minute: times=" + (count - PASSES) + " line=" + line.beginning();
             events.add(new LoggingEvent(
-                    getClass().getName(), context.getLogger(line.logger()), line.level(), text, null, null));
+                    getClass().getName(), loggers.getLogger(line.logger()), line.level(), text, null, null));
             return (long) PASSES;
         });
         return events;

@@ -72,12 +72,13 @@ class RepeatedLinesTest {
     }
 
     @Test
-    void auditsAndDebuggingStayComplete() {
+    void auditsReplayedRecordsAndDebuggingStayComplete() {
         repeat(20, attempt -> context.getLogger("gregor.audit").info("deleted"));
         repeat(20, attempt -> context.getLogger("kafka.authorizer.logger").info("denied"));
         repeat(20, attempt -> kafka.debug("polled"));
+        repeat(20, attempt -> kafka.info("[QuorumController id=1] Replayed ConfigRecord"));
 
-        assertThat(take()).hasSize(60);
+        assertThat(take()).hasSize(80);
     }
 
     @Test
