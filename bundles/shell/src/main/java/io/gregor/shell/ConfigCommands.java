@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.node.SecretKeys;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
@@ -12,6 +13,8 @@ import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.osgi.service.component.annotations.Activate;
@@ -87,17 +90,19 @@ public final class ConfigCommands {
     @Descriptor("keys that are set: the value in effect, where it comes from, what is not applied and why")
     @Arguments({
         "[KEY]: one key with its value in each layer, or a substring of key names, including unset keys",
-        "[--reveal]: shows the values of plugins' keys, but no password of Kafka's: config:show rsm.config. --reveal"
+        "[--reveal]: shows the values of all plugins' keys, but no password of Kafka's: config:show rsm.config. --reveal"
     })
     public Output show(CommandSession session, String... typed) {
         ParsedArguments words = SHOW.read(typed);
-        boolean isRevealing = words.has(REVEAL);
-        if (isRevealing && !Caller.of(session).isOwnUser()) {
+        boolean isOwnUser = Caller.of(session).isOwnUser();
+        if (words.has(REVEAL) && !isOwnUser) {
             throw new IllegalArgumentException(REVEAL + " is for the node's own user: run gregor shell on the node");
         }
+        Predicate<String> isRequested = key -> words.has(REVEAL)
+                || (isOwnUser && words.find(0).equals(Optional.of(key)) && SecretKeys.isShownWhenNamed(key));
         LiveConfig live = changes.live();
         ConfigText text = new ConfigText(
-                changes.current(), live.notApplied(), live.triedDefaults().keySet(), isRevealing);
+                changes.current(), live.notApplied(), live.triedDefaults().keySet(), isRequested);
         return words.find(0).map(text::some).orElseGet(text::all);
     }
 

@@ -120,7 +120,7 @@ class MaskingPluginIT {
                     .isInstanceOf(InvalidRequestException.class)
                     .hasMessageContaining(FIELDS + "=[hidden]");
             assertThat(stored("changing")).isEqualTo(OPEN.replace("1.0", "\"***\""));
-            assertThat(node.shell("config:show --reveal " + FIELDS).output())
+            assertThat(node.shell("config:show " + FIELDS).output())
                     .contains("id")
                     .doesNotContain("no owner");
         } finally {

@@ -47,8 +47,12 @@ final class NodeOutputs {
                 .asText();
     }
 
-    /** Each command's output without arguments, as a dry run where it has one; then those about single things. */
-    String commands() throws IOException {
+    /**
+     * Each command's output without arguments, as a dry run where it has one; then those about single things.
+     *
+     * @param notRequested the keys that are not asked for by name, which would be a request for their values
+     */
+    String commands(List<String> notRequested) throws IOException {
         List<String> calls = new ArrayList<>();
         for (String command : shell("shell:complete").lines().toList()) {
             String help = shell("help " + command);
@@ -58,7 +62,7 @@ final class NodeOutputs {
                 calls.add(call + " -o json");
             }
         }
-        keys().forEach(key -> calls.add("config:show " + key));
+        keys().stream().filter(key -> !notRequested.contains(key)).forEach(key -> calls.add("config:show " + key));
         for (String change : values("change:list", "id")) {
             calls.addAll(List.of("change:show " + change, "change:undo --dry-run " + change));
         }

@@ -40,6 +40,7 @@ class SecretsAreNowhereIT {
     private static final String MARK = MarkedSecretsNode.MARK;
     private static final String PLAIN = MarkedSecretsNode.PLAIN;
     private static final String FIELDS = MarkedSecretsNode.FIELDS;
+    private static final String STORAGE_KEY = "rsm.config.storage.account.key";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
     private static final String BEARER =
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required ";
@@ -100,7 +101,7 @@ class SecretsAreNowhereIT {
             MarkedChanges.referToProviders(node, admin);
         }
         MarkedChanges.changeAPluginsKey(node, outputs);
-        commands = outputs.commands();
+        commands = outputs.commands(List.of(STORAGE_KEY, FIELDS));
         routes = outputs.routes();
         secretsOfStarts = refusedStarts();
     }
@@ -291,7 +292,7 @@ class SecretsAreNowhereIT {
 
     @Test
     void inTheRoutesAndMetrics() {
-        assertHasNone(routes, "$ /api/change/list", "rsm.config.storage.account.key", "[hidden]", "# TYPE ");
+        assertHasNone(routes, "$ /api/change/list", STORAGE_KEY, "[hidden]", "# TYPE ");
     }
 
     @Test
@@ -304,6 +305,8 @@ class SecretsAreNowhereIT {
                         .map(MatchResult::group))
                 .containsExactlyInAnyOrder(MARK + "-acme", MARK + "-storage", MARK + "-console");
         assertThat(revealed).doesNotContain(TestKey.PASSWORD);
+        assertThat(node.process().shell("config:show " + STORAGE_KEY).output()).contains(MARK + "-storage");
+        assertHasNone(node.process().shell("config:show rsm.config.").output(), STORAGE_KEY);
         assertThat(node.process().shell("shell:suggest -- config:show --rev").output())
                 .contains("--reveal");
         assertHasNone(outputs.get("/api/config/show", "--reveal"), "unknown option=--reveal");

@@ -119,7 +119,7 @@ class ServiceEnvironmentIT {
         assertThat(run(shell + " config:set 'shop.text=" + value + "'").errors())
                 .isEmpty();
 
-        assertThat(run(shell + " 'config:show shop.text --reveal'").output()).contains(value);
+        assertThat(run(shell + " 'config:show shop.text'").output()).contains(value);
     }
 
     @Test

@@ -28,6 +28,8 @@ public final class SecretKeys {
             Pattern.compile("super\\.users|allow\\.everyone\\.if\\.no\\.acl\\.found|metrics\\.jmx\\.(in|ex)clude"
                     + "|zookeeper\\.metadata\\.migration\\.enable"
                     + "|config\\.providers\\.[^.]+\\.(class|param\\.(allowed\\.paths|allowlist\\.pattern))");
+    private static final Pattern SOUNDS_SECRET =
+            Pattern.compile("(?i)password|passphrase|secret|token|jaas|credential|keystore\\.key|private\\.?key");
 
     private SecretKeys() {}
 
@@ -45,6 +47,14 @@ public final class SecretKeys {
     public static boolean isPassword(String key) {
         ConfigDef.ConfigKey defined = definition(key);
         return defined != null && defined.type == ConfigDef.Type.PASSWORD;
+    }
+
+    /**
+     * Whether the node's own user gets the value by asking for this one key. A name that sounds like a password's needs a
+     * more explicit request, since others may see the screen.
+     */
+    public static boolean isShownWhenNamed(String key) {
+        return !isPassword(key) && !SOUNDS_SECRET.matcher(key).find();
     }
 
     /** Returns the value, or {@value #HIDDEN} if it is secret. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Formats settings for {@code config:show}: the effective value, its origin, and why a stored value is not applied.
@@ -18,10 +19,10 @@ import java.util.TreeSet;
  * @param current a snapshot of the settings
  * @param notApplied the stored keys that are not applied, each with the reason
  * @param tried the keys that a rollout tries on this node
- * @param isRevealing whether to show the values of plugins' keys; passwords and provided values stay hidden
+ * @param isRequested whether to show the value of a plugin's key; passwords and provided values stay hidden
  */
 public record ConfigText(
-        CurrentSettings current, Map<String, String> notApplied, Set<String> tried, boolean isRevealing) {
+        CurrentSettings current, Map<String, String> notApplied, Set<String> tried, Predicate<String> isRequested) {
     private static final int LABEL_WIDTH = 11;
 
     /** All keys that are set somewhere. */
@@ -91,7 +92,7 @@ public record ConfigText(
     }
 
     private Cell shown(String key, Optional<String> value) {
-        boolean isRevealed = isRevealing && !SecretKeys.isPassword(key);
+        boolean isRevealed = isRequested.test(key) && !SecretKeys.isPassword(key);
         return Cell.of(value.map(text -> isRevealed ? text : SecretKeys.shown(key, text))
                 .orElse(null));
     }
