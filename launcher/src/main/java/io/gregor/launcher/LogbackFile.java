@@ -1,5 +1,6 @@
 package io.gregor.launcher;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
@@ -137,6 +138,7 @@ final class LogbackFile implements Supplier<String> {
         configurator.registerSafeConfiguration(model);
     }
 
+    /** Also lifts all levels to INFO, since a level that Logback has not read or understood is DEBUG. */
     private void logTheLostToTheConsole() {
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(context);
@@ -148,6 +150,9 @@ final class LogbackFile implements Supplier<String> {
         console.setEncoder(encoder);
         console.start();
         for (Logger logger : context.getLoggerList()) {
+            if (logger.getLevel() != null && !logger.getLevel().isGreaterOrEqual(Level.INFO)) {
+                logger.setLevel(Level.INFO);
+            }
             boolean isLast = !logger.isAdditive() || logger.getName().equals(Logger.ROOT_LOGGER_NAME);
             if (isLast && !LogbackTrial.hasRunningAppender(logger)) {
                 logger.addAppender(console);

@@ -116,6 +116,7 @@ class LogbackFileTest {
         file.start();
 
         assertThat(told).singleElement().asString().contains("logback.xml has a mistake", named);
+        assertThat(logger.getEffectiveLevel()).isEqualTo(Level.INFO);
         assertThat(LogbackTrial.hasRunningAppender(context.getLogger(Logger.ROOT_LOGGER_NAME)))
                 .isTrue();
     }
