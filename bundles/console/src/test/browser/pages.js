@@ -161,11 +161,13 @@ test('a listener is added, a refusal is shown, and a value with a script stays t
   await sees(panel('Listeners'), 'EXTERNAL');
 
   await press(page, 'Set a value');
-  await dialog().getByLabel('Key').fill('shop.greeting');
+  const key = 'shop.<script>alert(4)</script>'; // the value of a plugin's key is hidden once it is stored
+  await dialog().getByLabel('Key').fill(key);
   await dialog().getByLabel('Value').fill(SCRIPT);
-  await sees(dialog(), `config:set 'shop.greeting=${SCRIPT}'`);
-  await apply(/change \d+ applied/);
-  await sees(panel('What changed'), 'shop.greeting');
+  await sees(dialog(), `config:set '${key}=${SCRIPT}'`);
+  await apply(/change \d+ is stored, but has no effect/);
+  await sees(panel('What changed'), key);
+  assert.equal(await page.locator('main script, main img').count(), 0);
   await look('changes');
 });
 
