@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Holds the JSON of the lists that {@code ShellJsonIT} cannot fill on a plain node. */
 final class DocumentedNames {
@@ -20,11 +22,12 @@ final class DocumentedNames {
         try {
             List<String> names = new ArrayList<>();
             new ObjectMapper().readTree(Json.of(table)).get(0).fieldNames().forEachRemaining(names::add);
-            String start = "| `" + command + "` | ";
-            assertThat(Files.readAllLines(Path.of("../../docs/reference/shell.md")))
-                    .filteredOn(line -> line.startsWith(start))
-                    .flatMap(line -> List.of(line.substring(start.length()).split("[ |]+")))
-                    .containsExactlyInAnyOrderElementsOf(names);
+            Matcher entry = Pattern.compile("(?m)^- `" + command + "[ `].*(?:\n  .*)*?\n  JSON: `([^`]*)`")
+                    .matcher(Files.readString(Path.of("../../docs/reference/shell.md")));
+            assertThat(entry.find())
+                    .as("an entry with JSON for %s in docs/reference/shell.md", command)
+                    .isTrue();
+            assertThat(entry.group(1).split("\\s+")).containsExactlyInAnyOrderElementsOf(names);
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }

@@ -7,26 +7,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
+import io.gregor.itest.shell.ShellPage.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The node prints the names that {@code docs/reference/shell.md} promises. */
+/** The node has the commands, the options and the JSON names that {@code docs/reference/shell.md} promises. */
 class ShellJsonIT {
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `([a-z-]+:[a-z]+(?: KEY)?)([^`]*)` \\| ([\\w ]+) \\|$");
+    /** The commands of Felix and Gogo, and {@code gregor:help}, have no entries. */
+    private static final String OF_THE_FRAMEWORK = "(cm|felix|gogo|gregor|osgi|scr):.*";
 
     /** These have no rows on a plain node. The tests of their commands check them against the same page. */
     private static final Set<String> EMPTY = Set.of(
@@ -66,14 +65,14 @@ class ShellJsonIT {
                 "topic:write", "topic:write json v",
                 "topic:read", "topic:read json");
         try {
-            for (MatchResult row : rows()) {
-                if (!EMPTY.contains(row.group(1))) {
+            for (JsonObject object : ShellPage.read().jsonObjects()) {
+                if (!EMPTY.contains(object.command())) {
+                    String call = calls.getOrDefault(object.command(), object.command());
                     await().atMost(Duration.ofSeconds(30))
                             .pollDelay(Duration.ZERO)
-                            .untilAsserted(() -> assertThat(
-                                            names(json(calls.getOrDefault(row.group(1), row.group(1))), row.group(2)))
-                                    .as(row.group())
-                                    .containsExactlyInAnyOrder(row.group(3).split(" ")));
+                            .untilAsserted(() -> assertThat(names(json(call), object.path()))
+                                    .as("%s %s", object.command(), object.path())
+                                    .containsExactlyInAnyOrderElementsOf(object.names()));
                 }
             }
         } finally {
@@ -87,7 +86,26 @@ class ShellJsonIT {
                 .filteredOn(command -> command.matches(".*:(list|show)")
                         && node.shell("help " + command).output().contains("[-o json]"))
                 .hasSizeGreaterThan(20)
-                .isSubsetOf(rows().stream().map(row -> row.group(1)).toList());
+                .isSubsetOf(ShellPage.read().jsonObjects().stream()
+                        .map(JsonObject::command)
+                        .toList());
+    }
+
+    @Test
+    void everyCommandIsDocumentedWithItsOptions() throws IOException {
+        Map<String, Set<String>> options = new TreeMap<>();
+        for (String command : node.shell("shell:complete").output().lines().toList()) {
+            if (!command.matches(OF_THE_FRAMEWORK)) {
+                String usages = node.shell("help " + command)
+                        .output()
+                        .lines()
+                        .filter(line -> line.startsWith("  " + command))
+                        .collect(Collectors.joining(" "));
+                options.put(command, ShellPage.optionsIn(usages));
+            }
+        }
+
+        assertThat(ShellPage.read().options()).containsExactlyInAnyOrderEntriesOf(options);
     }
 
     @Test
@@ -115,19 +133,9 @@ class ShellJsonIT {
         }
     }
 
-    private static List<MatchResult> rows() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("../docs/reference/shell.md")))
-                .results()
-                .toList();
-    }
-
-    private static List<String> names(JsonNode document, String path) {
+    private static List<String> names(JsonNode document, List<String> path) {
         JsonNode found = document.isArray() ? document.path(0) : document;
-        for (String name : Pattern.compile("\\w+")
-                .matcher(path)
-                .results()
-                .map(MatchResult::group)
-                .toList()) {
+        for (String name : path) {
             found = found.path(name).isArray() ? found.path(name).path(0) : found.path(name);
         }
         List<String> names = new ArrayList<>();

@@ -88,14 +88,15 @@ class ApiRightsIT {
         Files.write(EXPECTED, expected);
 
         assertThat(RightsTable.documentedErrorRows(Files.readString(DOC)))
-                .as("docs/reference/apis.md; if the change is intended, take the last column of itest/target/api-rights.md")
+                .as(
+                        "docs/reference/apis.md; if the change is intended, take the last column of itest/target/api-rights.md")
                 .containsExactlyElementsOf(expected);
     }
 
     @Test
     void documentationShowsTheDifferencesFromKafka() throws IOException {
-        assertThat(RightsTable.documentedDifferenceRows(Files.readString(DOC)))
-                .as("the differences for a user without rights in docs/reference/apis.md")
+        assertThat(RightsTable.documentedDifferenceRows(Files.readString(DOC.resolveSibling("differences.md"))))
+                .as("the differences for a user without rights in docs/reference/differences.md")
                 .containsExactlyElementsOf(RightsTable.differenceRows(kafka, here));
     }
 
