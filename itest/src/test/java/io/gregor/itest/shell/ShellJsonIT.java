@@ -57,6 +57,7 @@ class ShellJsonIT {
         json("plugin:try " + GregorProcess.DISTRIBUTION.toRealPath().resolve("examples/example-echo.jar"));
         Map<String, String> calls = Map.of(
                 "change:show", "change:show " + change.get("change"),
+                "config:reload", "config:reload --dry-run",
                 "config:show KEY", "config:show log.dirs",
                 "config:set", "config:set max.connections.per.ip=998 --dry-run",
                 "plugin:show", "plugin:show io.gregor.example-echo",
