@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +69,7 @@ class DocsLinksTest {
         if (!target.startsWith(Project.ROOT) || !Files.exists(target)) {
             findings.add(file, link.line(), "no file " + link.text());
         } else if (parts.length == 2 && !anchors(target).contains(parts[1])) {
-            findings.add(file, link.line(), "no heading " + link.text());
+            findings.add(file, link.line(), "no heading " + link.text() + "; it has " + new TreeSet<>(anchors(target)));
         }
     }
 

@@ -18,7 +18,7 @@ final class Findings {
     /** @param remedy what the author of the change should do */
     void assertNone(String remedy) {
         if (!lines.isEmpty()) {
-            throw new AssertionError(remedy + "\n" + String.join("\n", lines) + "\n");
+            throw new AssertionError(remedy + "\n  " + String.join("\n  ", lines) + "\n");
         }
     }
 }

@@ -39,7 +39,7 @@ class ManualTest {
         assertThat(manual.stream().mapToLong(Page::words).sum())
                 .as(manual.stream()
                         .map(page -> page.words() + " " + page.file())
-                        .collect(Collectors.joining("\n", "words of the manual:\n", "\n")))
+                        .collect(Collectors.joining("\n  ", "words of the manual; shorten a page:\n  ", "\n")))
                 .isBetween(1L, MAX_WORDS);
     }
 
