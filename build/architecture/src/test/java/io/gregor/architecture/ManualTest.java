@@ -86,6 +86,8 @@ class ManualTest {
                 addNames(COMMENT_OR_LOGGER.matcher(Project.read(file)).replaceAll(""), names);
             }
         }
+        // A table of these tests may leave out their common ending.
+        Project.classNames().forEach(name -> names.add(name.replaceFirst("(Fuzz|Growth)Test$", "")));
         try (Libraries libraries = new Libraries()) {
             libraries.entryNames().forEach(entry -> addNames(entry, names));
         }
