@@ -448,6 +448,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
         <artifactId>maven-checkstyle-plugin</artifactId>
         <configuration>
           <configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
+          <propertyExpansion>root=${maven.multiModuleProjectDirectory}</propertyExpansion>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <consoleOutput>true</consoleOutput>
           <failOnViolation>true</failOnViolation>

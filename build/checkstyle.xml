@@ -6,6 +6,11 @@
   <module name="JavadocPackage"/>
   <module name="FileLength">
     <property name="max" value="400"/>
+    <message key="maxLen.file"
+             value="{0} lines, more than {1}: has it two jobs? Split it by job, or list it with the reason in build/long-files.xml"/>
+  </module>
+  <module name="SuppressionFilter">
+    <property name="file" value="${root}/build/long-files.xml"/>
   </module>
   <module name="SuppressionSingleFilter">
     <property name="checks" value="JavadocPackage"/>

@@ -14,8 +14,10 @@
     <!-- That of the engine. -->
     <jackson.version>2.21.7</jackson.version>
     <jmx.exporter.version>1.0.1</jmx.exporter.version>
-    <!-- 1 to 4 -->
-    <gregor.it.forks>4</gregor.it.forks>
+    <!-- Test JVMs for each core. With more, their nodes wait for the CPU so long that time limits fail. -->
+    <gregor.it.forks>1.5C</gregor.it.forks>
+    <!-- The tags of the tests that run; by default, all. -->
+    <groups>any() | none()</groups>
   </properties>
 
   <dependencies>
@@ -157,12 +159,24 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <!-- Several classes at a time, since they wait much. Each JVM has its own ports and shared node. -->
+              <forkCount>${gregor.it.forks}</forkCount>
+              <excludedGroups>timed</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>timed</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>timed &amp; (${groups})</groups>
+              <reportNameSuffix>timed</reportNameSuffix>
+            </configuration>
           </execution>
         </executions>
         <configuration>
-          <!-- Four classes at a time, since they wait more than they work. Each JVM has its own ports and shared node. -->
-          <forkCount>${gregor.it.forks}</forkCount>
-          <reuseForks>true</reuseForks>
           <!-- ClusterIT takes longest, and comes first in this order. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -180,4 +194,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>quick</id>
+      <properties>
+        <groups>quick</groups>
+      </properties>
+    </profile>
+  </profiles>
 </project>

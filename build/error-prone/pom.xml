@@ -74,6 +74,8 @@
               </compileSourceRoots>
               <includes>
                 <include>bundles/*/src/main/java/**/*.java</include>
+                <include>shared/src/main/java/**/*.java</include>
+                <include>tools/src/main/java/**/*.java</include>
                 <include>launcher/src/main/java/**/*.java</include>
                 <include>build/test*/src/main/java/**/*.java</include>
               </includes>

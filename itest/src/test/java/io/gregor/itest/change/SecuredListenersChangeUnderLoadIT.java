@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.RawClient;
+import io.gregor.itest.Timed;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
 import io.gregor.itest.load.ThrottledApi;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Connections keep their TLS session and principal while processors and listeners change. This includes connections
  * that are in a handshake or throttled.
  */
+@Timed
 class SecuredListenersChangeUnderLoadIT {
     private static final int BUSY = 40;
 
@@ -57,15 +59,15 @@ class SecuredListenersChangeUnderLoadIT {
                 RealClients real = RealClients.start(clients)) {
             load.awaitBursts(1); // their handshakes must not count against those that are held
             throttled.awaitBursts(1);
-            for (int threads : new int[] {6, 3, 2, 1}) {
-                try (Load halfway = Load.startHalfway(port, clients, 12)) { // the node allows a handshake 30 s
+            try (Load halfway = Load.startHalfway(port, clients, 30)) { // the node allows a handshake 30 s
+                for (int threads : new int[] {6, 3, 2, 1}) {
                     load.during(key + "=" + threads, () -> {
                         await().atMost(ChangingNode.SOON).until(() -> areThrottled(protocol));
                         node.set(key + "=" + threads);
                         node.awaitProcessors(protocol.name, threads);
                     });
-                    halfway.finish();
                 }
+                halfway.finish();
             }
             load.finish();
             throttled.finish();

@@ -3,6 +3,7 @@ package io.gregor.itest.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Responses on one connection keep the order of the requests; connections do not wait for each other. */
+@Quick
 class PipelinedResponsesKeepOrderIT {
     private static final String TOPIC = "pipelined";
 

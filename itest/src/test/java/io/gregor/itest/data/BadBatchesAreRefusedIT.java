@@ -3,6 +3,7 @@ package io.gregor.itest.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Invalid record batches get the same errors as from Kafka 4.4.0. */
+@Quick
 class BadBatchesAreRefusedIT {
     private static final short VERSION = 12;
     private static final int BASE_OFFSET = 0;

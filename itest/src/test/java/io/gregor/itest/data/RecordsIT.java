@@ -92,7 +92,7 @@ class RecordsIT {
             CompletableFuture<ConsumerRecords<String, String>> polled =
                     Background.supply(() -> consumer.poll(Duration.ofSeconds(20)));
 
-            producer.send(new ProducerRecord<>("awaited", "k", "v")).get(60, TimeUnit.SECONDS);
+            producer.send(new ProducerRecord<>("awaited", "k", "v")).get(10, TimeUnit.SECONDS);
 
             assertThat(polled.get(10, TimeUnit.SECONDS).count()).isEqualTo(1);
             consumer.close(CloseOptions.timeout(Duration.ZERO));
@@ -108,7 +108,7 @@ class RecordsIT {
             long base = 1_700_000_000_000L;
             for (int i = 0; i < 10; i++) {
                 producer.send(new ProducerRecord<>("offsets", 0, base + i * 100, "k", "v" + i))
-                        .get(60, TimeUnit.SECONDS);
+                        .get(10, TimeUnit.SECONDS);
             }
 
             assertThat(offset(admin, partition, OffsetSpec.earliest())).isZero();
@@ -128,7 +128,7 @@ class RecordsIT {
             long lowWatermark = admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(40)))
                     .lowWatermarks()
                     .get(partition)
-                    .get(60, TimeUnit.SECONDS)
+                    .get(10, TimeUnit.SECONDS)
                     .lowWatermark();
 
             assertThat(lowWatermark).isEqualTo(40);
@@ -143,7 +143,7 @@ class RecordsIT {
             produce("again", Map.of(), 10);
             assertThat(clients.readAll("again", Map.of())).hasSize(10);
             try (Admin admin = clients.admin()) {
-                admin.deleteTopics(List.of("again")).all().get(60, TimeUnit.SECONDS);
+                admin.deleteTopics(List.of("again")).all().get(10, TimeUnit.SECONDS);
             }
         }
     }
@@ -178,7 +178,7 @@ class RecordsIT {
                     admin
                             .describeLogDirs(List.of(1))
                             .allDescriptions()
-                            .get(60, TimeUnit.SECONDS)
+                            .get(10, TimeUnit.SECONDS)
                             .get(1)
                             .values()
                             .stream()
@@ -198,14 +198,14 @@ class RecordsIT {
             }
         }
         for (Future<RecordMetadata> one : sent) {
-            one.get(60, TimeUnit.SECONDS);
+            one.get(10, TimeUnit.SECONDS);
         }
     }
 
     private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec) throws Exception {
         return admin.listOffsets(Map.of(partition, spec))
                 .partitionResult(partition)
-                .get(60, TimeUnit.SECONDS)
+                .get(10, TimeUnit.SECONDS)
                 .offset();
     }
 }

@@ -3,6 +3,7 @@ package io.gregor.itest.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.Test;
 
+@Quick
 class CreateTopicThenProduceIT {
     private static final int ROUNDS = Integer.getInteger("gregor.it.rounds", 30);
     private static final int RECORDS = 1000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.requests.StreamsGroupTopologyDescriptionUpdateReq
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+@Quick
 class StreamsGroupIT {
     private static final short VERSION = 1;
     private static final String STORE = "counter-store-changelog";

@@ -37,7 +37,7 @@ class NetworkMetricsIT {
             "(listener|networkProcessor|processor|request|version|error|clientSoftwareName|clientSoftwareVersion)"
                     + "=[^,]*";
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration SOON = Duration.ofSeconds(5);
 
     @TempDir
     private static Path home;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** {@code /metrics} has the node's metrics under the names that dashboards ask for. */
+@Quick
 class PrometheusIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TOPIC = "scraped.orders";

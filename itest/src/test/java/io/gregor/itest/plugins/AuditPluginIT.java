@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
 /** The audit plugin eventually logs all requests and bytes of each client, and alters none of them. */
+@Quick
 class AuditPluginIT {
     private static final Pattern LINE = Pattern.compile("audit: principal=User:ANONYMOUS client=(\\S+) ms=\\d+ "
             + "requests=(\\d+) bytesIn=(\\d+) bytesOut=(\\d+) errors=(\\d+) throttleMs=(\\d+)");

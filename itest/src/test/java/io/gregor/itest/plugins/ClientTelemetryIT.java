@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.plugins.extensions.RecordingTelemetry;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Client metrics (KIP-714) reach a plugin while it is deployed. The tests build on each other, in order. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Quick
 class ClientTelemetryIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final ConfigResource SUBSCRIPTION =

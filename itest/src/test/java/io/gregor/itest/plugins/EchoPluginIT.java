@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.example.echo.client.EchoClient;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A jar adds a new API and its removal removes the API. Neither affects Kafka's clients. */
+@Quick
 class EchoPluginIT {
     private static final short KEY = 10_000;
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.api.security.ChannelLayers;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.plugins.extensions.BobPrincipalBuilder;
 import io.gregor.itest.plugins.extensions.RecordingLayers;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Plugins provide authorizers, policies, principal builders, reporters and channel layers while they are deployed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Quick
 class ExtensionsAreServicesIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String NOT_ALLOWED = "TopicAuthorizationException";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.plugins.filters.ClosedTopicsFilter;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /** A filter that is written for names also stops clients that send topic ids, on the broker and on the controller. */
+@Quick
 class FiltersSeeTopicNamesIT {
     @Test
     void clientsThatSendIdsDoNotPass() throws Exception {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.SharedNode;
+import io.gregor.itest.Timed;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.plugins.trial.MarkingFilter;
 import io.gregor.itest.plugins.trial.MarkingHandler;
@@ -63,10 +64,11 @@ class TrialsIT {
     }
 
     @Test
+    @Timed
     void aGoodHandlerServesItsShareIsKeptAndSurvivesARestart() throws Exception {
         Path jar = jar("handler", "good", "1.0.0");
 
-        load.during("30 % on trial", () -> shell("plugin:try " + jar + " --share 30% --max-latency 1000x"));
+        load.during("30 % on trial", () -> shell("plugin:try " + jar + " --share 30%"));
         List<String> clusterIds = clients.clusterIds();
         for (int round = 0; round < ROUNDS; round++) {
             assertThat(clients.clusterIds())
@@ -118,6 +120,7 @@ class TrialsIT {
     }
 
     @Test
+    @Timed
     void aNewVersionIsTriedBesideTheOneThatServes() throws Exception {
         jar("handler", "good", "1.0.0", node.home().resolve("deploy"));
         await().atMost(LIMIT).until(() -> clients.clusterIds().stream().allMatch("1.0.0"::equals));
@@ -128,7 +131,7 @@ class TrialsIT {
         clients.assertAll("1.0.0");
 
         Path better = jar("handler", "good", "1.2.0");
-        load.during("a good version for a time", () -> shell("plugin:try " + better + " --for 3s --max-latency 1000x"));
+        load.during("a good version for a time", () -> shell("plugin:try " + better + " --for 3s"));
         clients.assertAll("1.2.0");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(shell("plugin:list state=live"))
                 .contains("1.2.0")
@@ -138,9 +141,10 @@ class TrialsIT {
     }
 
     @Test
+    @Timed
     void aFilterOnTrialSeesItsShareAndOneThatFailsIsTakenOut() throws Exception {
         Path good = jar("filter", "good", "1.0.0");
-        load.during("a filter on trial", () -> shell("plugin:try " + good + " --share 30% --max-latency 1000x"));
+        load.during("a filter on trial", () -> shell("plugin:try " + good + " --share 30%"));
         List<String> clusterIds = clients.clusterIds();
         assertThat(clusterIds).containsOnly("1.0.0", ownId);
         assertThat(clients.clusterIds()).isEqualTo(clusterIds);

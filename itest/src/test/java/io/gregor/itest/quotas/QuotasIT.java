@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
 import io.gregor.itest.RawClient;
+import io.gregor.itest.Timed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Client quotas apply as in Kafka, from when they are set until they are removed. */
 class QuotasIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration SOON = Duration.ofSeconds(10);
 
     /**
      * How long rates are measured. Under Kafka's quotas, a rate varies by about 10 % over a few windows. It is within 5
@@ -92,6 +93,7 @@ class QuotasIT {
     }
 
     @Test
+    @Timed
     void clientsGetTheRateOfTheirQuotaAndOthersAreNotThrottled() throws Exception {
         set(RAW, "producer_byte_rate", (double) BYTES_PER_SECOND);
         set(RAW, "consumer_byte_rate", (double) BYTES_PER_SECOND);
@@ -105,8 +107,10 @@ class QuotasIT {
             Future<Double> consumer =
                     threads.submit(paced(new FetchRequest(ThrottledClient.fetch("slow", REQUEST_BYTES), (short) 12)));
 
+            long startNs = System.nanoTime();
             assertThat(free.produce(5 * BYTES_PER_SECOND)).isZero();
             assertThat(free.consume(5 * BYTES_PER_SECOND)).isZero();
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofSeconds(10));
 
             System.out.printf(
                     "throttled over %d s: produced %.0f B/s, consumed %.0f B/s%n",

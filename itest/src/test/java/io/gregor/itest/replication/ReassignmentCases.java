@@ -53,7 +53,7 @@ public class ReassignmentCases {
         // Eight seconds, less the three seconds of the quota's window that may pass at once.
         List<Duration> times = moves.stream().map(Waits::get).toList();
         LOGGER.info("Throttled reassignments took {}", times);
-        assertThat(times).allSatisfy(time -> assertThat(time).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(60)));
+        assertThat(times).allSatisfy(time -> assertThat(time).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(30)));
         logs.assertSame(atLeader);
         logs.assertSame(atFollower);
     }

@@ -3,6 +3,7 @@ package io.gregor.itest.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * Compares the API table of {@code docs/reference/apis.md} with a running node, and writes the expected rows to
  * {@code target/apis.md}. {@code ApiRightsIT} checks the table's last column.
  */
+@Quick
 class ApisDocIT {
     private static final Path DOC = Path.of("..", "docs", "reference", "apis.md");
     private static final Path EXPECTED = Path.of("target", "apis.md");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * An inline append hangs in the kernel with the lock of its log, and other appends wait for that lock. The append rolls
  * the segment, and finds a named pipe without a reader where the producer snapshot goes.
  */
+@Quick
 class HungWriteIT {
     private static final String STALLED = "gregor-stalled-request-";
     private static final short VERSION = 11;

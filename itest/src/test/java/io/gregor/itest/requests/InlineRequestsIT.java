@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which requests the processors serve themselves, as seen by what the handler threads allocate. */
+@Quick
 class InlineRequestsIT {
     private static final String HANDLERS = "data-plane-kafka-request-handler-";
     private static final String LIMIT_KEY = "gregor.inline.request.max.us";

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.NodeJmx;
 import io.gregor.itest.RawClient;
+import io.gregor.itest.Timed;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -220,6 +221,7 @@ class HostileClientsIT {
     }
 
     @Test
+    @Timed
     void wrongPasswordsDoNotHoldUpOthers() throws Exception {
         AtomicInteger refused = new AtomicInteger();
         ScheduledExecutorService guesser = Executors.newScheduledThreadPool(4);
@@ -240,6 +242,9 @@ class HostileClientsIT {
             assertThat(Duration.ofNanos(tookNs[tookNs.length / 2]))
                     .as("the median, beside the delay of a failed login")
                     .isLessThan(Duration.ofMillis(100));
+            assertThat(Duration.ofNanos(tookNs[tookNs.length - 1]))
+                    .as("the slowest")
+                    .isLessThan(Duration.ofSeconds(1));
             assertWorks(SASL_SSL);
         } finally {
             guesser.shutdownNow();
@@ -268,7 +273,7 @@ class HostileClientsIT {
     private static void assertWorks(SecurityProtocol protocol) throws Exception {
         Map<String, Object> settings = protocol == SSL ? node.clients(SSL) : node.clients(protocol, "PLAIN", "alice");
         try (Admin admin = Admin.create(settings)) {
-            assertThat(admin.describeCluster().nodes().get(60, TimeUnit.SECONDS))
+            assertThat(admin.describeCluster().nodes().get(10, TimeUnit.SECONDS))
                     .hasSize(1);
         }
     }

@@ -27,7 +27,7 @@ class LargeFetchesOverTlsIT {
     private static final int RECORDS = 2_000;
     private static final int LARGEST_BYTES = 20_000;
     private static final int PASSES = 2;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofSeconds(20);
 
     @TempDir
     Path home;

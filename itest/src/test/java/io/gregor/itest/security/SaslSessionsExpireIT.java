@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SaslSessionsExpireIT {
     private static final long SESSION_MS = 4_000;
     private static final int REAUTHENTICATIONS = 3;
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
     private static Path home;

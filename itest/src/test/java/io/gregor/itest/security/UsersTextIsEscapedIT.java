@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** A client chooses a name with an escape code and a line break. Kafka's own classes log the name of a group. */
+@Quick
 class UsersTextIsEscapedIT {
     private static final String NAME = "bold\u001b[1m\nforged";
     private static final String ESCAPED = "bold\\x1b[1m\\nforged";

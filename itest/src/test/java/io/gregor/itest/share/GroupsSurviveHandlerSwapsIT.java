@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.ShellSocket;
@@ -37,6 +38,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 
 /** The data and group handlers are replaced while a consumer group, a share group and a streams group are active. */
+@Quick
 class GroupsSurviveHandlerSwapsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(100);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import java.io.IOException;
 import java.net.Socket;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user of Felix types does what it does there, and a change says what it has done. */
+@Quick
 class FelixShellIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+@Quick
 class ShellIT {
 
     private static GregorProcess node;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.shell.ShellPage.JsonObject;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The node has the commands, the options and the JSON names that {@code docs/reference/shell.md} promises. */
+@Quick
 class ShellJsonIT {
     /** The commands of Felix and Gogo, and {@code gregor:help}, have no entries. */
     private static final String OF_THE_FRAMEWORK = "(cm|felix|gogo|gregor|osgi|scr):.*";

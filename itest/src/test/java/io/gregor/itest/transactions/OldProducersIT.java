@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Transactions of clients from before KIP-890, request by request: they add partitions and offsets themselves. */
+@Quick
 class OldProducersIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String GROUP = "old-group";

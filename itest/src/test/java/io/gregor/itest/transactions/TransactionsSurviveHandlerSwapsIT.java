@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.ShellSocket;
 import io.gregor.itest.data.DataClients;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
 /** The bundles that serve transactions and records are replaced in the middle of transactions. */
+@Quick
 class TransactionsSurviveHandlerSwapsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PRODUCERS = 3;

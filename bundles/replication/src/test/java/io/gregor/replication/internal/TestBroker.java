@@ -140,7 +140,7 @@ final class TestBroker implements AutoCloseable {
             fillSegment(partition, value);
         }
         long end = log(partition).logEndOffset();
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().atMost(Duration.ofSeconds(2)).until(() -> {
             log(partition).deleteOldSegments();
             return log(partition).localLogStartOffset() == end;
         });

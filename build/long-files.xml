@@ -1,0 +1,8 @@
+<?xml version="1.0"?>
+<!DOCTYPE suppressions PUBLIC "-//Checkstyle//DTD SuppressionFilter Configuration 1.2//EN" "https://checkstyle.org/dtds/suppressions_1_2.dtd">
+<!--
+  Files of more than 400 lines that are better whole, for example because a split would hand out a lock. Each entry has
+  its reason in a comment above it: <suppress checks="FileLength" files="/Name\.java$"/>
+-->
+<suppressions>
+</suppressions>
