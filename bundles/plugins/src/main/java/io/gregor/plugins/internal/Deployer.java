@@ -13,10 +13,10 @@ import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.RoleServingStates;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.RoleServingStates;
 import io.gregor.plugins.internal.trial.PluginRollouts;
 import io.gregor.plugins.internal.trial.Trials;
 import io.gregor.plugins.internal.update.Updater;
@@ -24,11 +24,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
@@ -83,7 +83,7 @@ public final class Deployer implements Plugins {
         Path copies = home.resolve("run/tmp/plugins");
         snapshot = state.work().snapshot();
         this.host = host;
-        parts = DeployerParts.of(context, runtime, copies, host::swapTimeoutMs, host::config, state);
+        parts = DeployerParts.of(Time.SYSTEM, context, runtime, copies, host::swapTimeoutMs, host::config, state);
         deployment = new Deployment(context, home.resolve("deploy"), parts, host::isNodeReady);
         trials = new Trials(deployment);
         thread = new DeployerThread(state.turn(), new Shift());
@@ -245,7 +245,7 @@ public final class Deployer implements Plugins {
         @Override
         public void begin() {
             deployment.restore(Objects.requireNonNull(snapshot.get()));
-            parts.servingStates().update(Map.of());
+            parts.servingStates().publish();
         }
 
         @Override

@@ -11,6 +11,8 @@ import io.gregor.plugins.internal.jar.RefusedJarException;
 import io.gregor.plugins.internal.named.BundleClassLoader;
 import io.gregor.plugins.internal.named.ConfiguredClass;
 import io.gregor.plugins.internal.named.LoadFailure;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.PluginCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,6 +3,13 @@ package io.gregor.plugins.internal.deploy;
 import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.switching.ActivatedServices;
+import io.gregor.plugins.internal.switching.BundleInstaller;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginCalls;
+import io.gregor.plugins.internal.switching.ReadinessCheck;
+import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
+import io.gregor.plugins.internal.switching.RoleServingStates;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,6 +28,7 @@ public record DeployerParts(
         HandlerOverrideCheck overrideCheck,
         RoleServingStates servingStates,
         ReplacedPluginDrainer drainer,
+        BundleSwitch bundleSwitch,
         ClassSwitch classSwitch,
         UncalledFilters uncalledFilters,
         DeployReport report,
@@ -34,18 +42,20 @@ public record DeployerParts(
      * @param config the configuration in effect; null until it is read
      */
     public static DeployerParts of(
+            Time time,
             BundleContext context,
             ServiceComponentRuntime runtime,
             Path copies,
             LongSupplier swapTimeoutMs,
             Supplier<@Nullable NodeConfig> config,
             PluginsState state) {
-        Time time = Time.SYSTEM;
         PluginCalls calls = new PluginCalls(PluginCalls.LIMIT);
         ActivatedServices activated = new ActivatedServices(calls, state.work().held());
         ReadinessCheck readinessCheck = new ReadinessCheck(runtime, activated);
         BundleInstaller installer = new BundleInstaller(context, calls, state);
         RoleServingStates servingStates = new RoleServingStates(state.bound());
+        ReplacedPluginDrainer drainer =
+                new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs);
         return new DeployerParts(
                 time,
                 calls,
@@ -54,7 +64,8 @@ public record DeployerParts(
                 readinessCheck,
                 new HandlerOverrideCheck(context, readinessCheck),
                 servingStates,
-                new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs),
+                drainer,
+                new BundleSwitch(installer, readinessCheck, servingStates, drainer, time),
                 new ClassSwitch(config),
                 new UncalledFilters(servingStates, config),
                 new DeployReport(state.bound().journal()),

@@ -7,6 +7,9 @@ import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
+import io.gregor.plugins.internal.switching.StepTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the jars and folders in {@code deploy/}. It checks and installs each one, groups them by symbolic name, and has
- * {@link PluginSwitcher} bring the right version into service. Owned by the deployer thread.
+ * {@link VersionSelector} bring the right version into service. Owned by the deployer thread.
  */
 public final class Deployment {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Deployment");
@@ -42,7 +45,7 @@ public final class Deployment {
     private final Path directory;
     private final DeployerParts parts;
     private final StockBundles stock;
-    private final PluginSwitcher switcher;
+    private final VersionSelector selector;
     private final Map<String, PluginVersions> byName = new TreeMap<>();
     private final RefusedJars refused;
     private final KeptJars kept;
@@ -57,7 +60,7 @@ public final class Deployment {
         this.parts = parts;
         this.refused = new RefusedJars(parts.intake());
         this.stock = new StockBundles(context);
-        this.switcher = new PluginSwitcher(parts, isNodeReady, this::codeWith);
+        this.selector = new VersionSelector(parts, isNodeReady, this::codeWith);
     }
 
     /** Goes on from where a deployer has stopped, in place of all that this one knows. Touches no bundle. */
@@ -69,7 +72,7 @@ public final class Deployment {
         lastDrop = left.lastDropNs();
         isStarted = left.isStarted();
         if (isStarted) {
-            switcher.start();
+            selector.start();
         }
     }
 
@@ -143,7 +146,7 @@ public final class Deployment {
         } else {
             taken.delete();
         }
-        switcher.reconcile(all);
+        selector.reconcile(all);
         removeOtherNames(file, name);
         retry(taken.manifest().exports());
     }
@@ -154,7 +157,7 @@ public final class Deployment {
             for (PluginBundle one : all.inOrder()) {
                 if (one.state() == State.BROKEN && exports.contains(one.missingPackage())) {
                     one.become(State.BEHIND, "", parts.time().milliseconds());
-                    switcher.reconcile(all);
+                    selector.reconcile(all);
                 }
             }
         }
@@ -165,7 +168,7 @@ public final class Deployment {
             parts.installer().install(plugin, taken);
             plugin.times().done("install", parts.time().nanoseconds());
         } catch (RefusedJarException why) {
-            switcher.broken(all, plugin, why);
+            selector.broken(all, plugin, why);
         }
     }
 
@@ -192,7 +195,7 @@ public final class Deployment {
         for (PluginVersions others : List.copyOf(byName.values())) {
             if (!others.name().equals(name) && !others.of(file).isEmpty()) {
                 others.remove(file);
-                switcher.reconcile(others);
+                selector.reconcile(others);
             }
         }
     }
@@ -203,7 +206,7 @@ public final class Deployment {
                 PluginBundle.refused(file, why.line(), parts.time().milliseconds());
         refused.add(file, broken);
         parts.report().refused(broken, why, null);
-        byName.values().forEach(switcher::reconcile);
+        byName.values().forEach(selector::reconcile);
     }
 
     /**
@@ -215,7 +218,7 @@ public final class Deployment {
     public void keep(PluginBundle onTrial, Path content) throws RefusedJarException, IOException {
         Path file = placeOf(onTrial.name(), onTrial.file());
         PluginVersions all = versionsOf(onTrial.name());
-        PreparedChange classes = switcher.prepareClasses(all, onTrial);
+        PreparedChange classes = selector.prepareClasses(all, onTrial);
         try {
             kept.put(content, file);
         } catch (IOException fault) {
@@ -226,7 +229,7 @@ public final class Deployment {
         lastDrop = Math.max(
                 lastDrop + 1, TimeUnit.MILLISECONDS.toNanos(parts.time().milliseconds()));
         refused.remove(file);
-        switcher.keep(all, onTrial.keptAs(file, lastDrop));
+        selector.keep(all, onTrial.keptAs(file, lastDrop));
     }
 
     /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
@@ -280,9 +283,9 @@ public final class Deployment {
     /** Starts the installed plugins and checks their readiness once. Called when every role has a dispatcher. */
     public void start() {
         isStarted = true;
-        switcher.start();
+        selector.start();
         checkDirectory();
-        byName.values().forEach(switcher::reconcile);
+        byName.values().forEach(selector::reconcile);
     }
 
     /** Whether there are no jars, not even refused ones. */
@@ -309,7 +312,7 @@ public final class Deployment {
         settling.settled(parts.time().nanoseconds()).forEach(this::check);
         boolean isLater = !refused.isEmpty();
         for (PluginVersions all : List.copyOf(byName.values())) {
-            isSoon |= switcher.poll(all);
+            isSoon |= selector.poll(all);
             PluginBundle serving = all.serving();
             isLater |= serving != null && serving.state() == State.WAITING;
         }

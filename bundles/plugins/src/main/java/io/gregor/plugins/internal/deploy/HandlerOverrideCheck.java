@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.api.RequestHandler;
+import io.gregor.plugins.internal.switching.ReadinessCheck;
 import java.lang.reflect.Array;
 import java.util.HashSet;
 import java.util.Map;

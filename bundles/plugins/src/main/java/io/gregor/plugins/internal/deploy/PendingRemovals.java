@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.deploy;
 import io.gregor.internal.handover.PluginsState.Mark;
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

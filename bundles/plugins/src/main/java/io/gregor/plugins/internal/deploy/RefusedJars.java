@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.deploy;
 import io.gregor.internal.handover.PluginsState.Refusal;
 import io.gregor.internal.handover.PluginsState.Unaccepted;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

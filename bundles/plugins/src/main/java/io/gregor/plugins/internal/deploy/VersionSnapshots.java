@@ -2,6 +2,8 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.handover.PluginsState.Mark;
 import io.gregor.internal.handover.PluginsState.PluginVersion;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

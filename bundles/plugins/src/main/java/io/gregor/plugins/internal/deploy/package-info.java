@@ -1,7 +1,7 @@
 /**
- * The lifecycle of a plugin's bundle. {@code Deployment} installs a jar, {@code ReadinessCheck} checks its components,
- * {@code PluginSwitcher} brings it into service, and {@code ReplacedPluginDrainer} lets the previous version finish its
- * requests. Checks of the file are in {@code jar}. This package does not depend on {@code trial}.
+ * The jars in {@code deploy/}. {@code Deployment} installs them, and {@code VersionSelector} decides which version of
+ * each plugin is to serve. Checks of the file are in {@code jar}, and the switch itself is in {@code switching}. This
+ * package does not depend on {@code trial}.
  */
 @NullMarked
 package io.gregor.plugins.internal.deploy;

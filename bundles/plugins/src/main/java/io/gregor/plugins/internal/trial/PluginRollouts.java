@@ -9,10 +9,10 @@ import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.OfferedService;
-import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,7 +216,7 @@ public final class PluginRollouts implements RolloutKind {
             Plugins.Terms limits =
                     new Plugins.Terms(ALL_CONNECTIONS, Duration.ZERO, terms.errorPercent(), terms.latencyFactor());
             Trial begun = onDeployer(() -> {
-                Trial made = trials.beginForRollout(jar, take(jar), limits, terms.who());
+                Trial made = trials.begin(jar, take(jar), limits, TrialRules.OF_ROLLOUT, terms.who());
                 trial = made;
                 return made;
             });

@@ -2,7 +2,8 @@ package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Terms;
-import io.gregor.plugins.internal.deploy.PluginBundle;
+import io.gregor.plugins.internal.judge.TrialJudge;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -12,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One plugin on trial. Owned by the deployer thread; any thread reads {@link #fault()} and {@link #uses()}.
  *
- * <pre>
- *  installed ──▶ checking  ──ready──▶ on trial ──▶ kept, or removed
- *                    └──broken, or too late──▶ refused
- * </pre>
+ * <p>It is staged until {@link #judge()} is set, and then serves its share. {@code BundleSwitch} draws the states.
  */
 final class Trial {
     private static final double MS_PER_SECOND = 1e3;
@@ -23,13 +21,13 @@ final class Trial {
     private final PluginBundle plugin;
     private final Path copy;
     private final Terms terms;
+    private final TrialRules rules;
     private final String who;
-    private final CompletableFuture<Outcome> begun;
+    private final CompletableFuture<Outcome> begun = new CompletableFuture<>();
     private @Nullable TrialJudge judge;
     private long beganMs;
     private long nextSampleMs = Long.MIN_VALUE;
     private boolean isLeftOpen;
-    private boolean isOfRollout;
     private volatile String fault = "";
     private volatile long uses;
 
@@ -37,14 +35,13 @@ final class Trial {
      * Creates a trial whose bundle has not started yet.
      *
      * @param copy a copy of the jar, kept until the trial ends
-     * @param begun completes when the plugin serves its share or is refused
      */
-    Trial(PluginBundle plugin, Path copy, Terms terms, String who, CompletableFuture<Outcome> begun) {
+    Trial(PluginBundle plugin, Path copy, Terms terms, TrialRules rules, String who) {
         this.plugin = plugin;
         this.copy = copy;
         this.terms = terms;
         this.who = who;
-        this.begun = begun;
+        this.rules = rules;
     }
 
     PluginBundle plugin() {
@@ -64,6 +61,11 @@ final class Trial {
         return who;
     }
 
+    TrialRules rules() {
+        return rules;
+    }
+
+    /** Completes when the plugin serves its share or is refused. */
     CompletableFuture<Outcome> begun() {
         return begun;
     }
@@ -95,22 +97,13 @@ final class Trial {
         return judging != null
                 && !isLeftOpen
                 && !terms.duration().isZero()
-                && judging.isUsed()
+                && judging.uses() > 0
                 && nowMs - beganMs >= terms.duration().toMillis();
     }
 
     /** Called if the plugin could not be kept automatically. The operator must then end the trial. */
     void leaveOpen() {
         isLeftOpen = true;
-    }
-
-    /** Leaves it to a rollout to compare the plugin and to keep it. */
-    void joinRollout() {
-        isOfRollout = true;
-    }
-
-    boolean isOfRollout() {
-        return isOfRollout;
     }
 
     /** Why the trial has ended early; empty if it has not. */
@@ -154,7 +147,7 @@ final class Trial {
                 "sinceSeconds=%.0f %s",
                 (nowMs - beganMs) / MS_PER_SECOND,
                 terms.duration().isZero() || isLeftOpen
-                        ? "end=" + (isOfRollout ? "with its rollout" : "plugin:keep or plugin:remove")
+                        ? "end=" + rules.end()
                         : "keptAfterSeconds=" + number(terms.duration().toMillis() / MS_PER_SECOND));
         return List.of(limits, time, judging.metrics());
     }

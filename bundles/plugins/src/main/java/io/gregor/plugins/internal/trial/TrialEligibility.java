@@ -2,8 +2,8 @@ package io.gregor.plugins.internal.trial;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
-import io.gregor.plugins.internal.deploy.OfferedService;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.OfferedService;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,8 +2,9 @@ package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.plugins.internal.deploy.DeployReport;
-import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.judge.TrialJudge;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;

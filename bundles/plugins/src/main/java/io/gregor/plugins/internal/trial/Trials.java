@@ -3,15 +3,16 @@ package io.gregor.plugins.internal.trial;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.Plugins.Terms;
-import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.OfferedService;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
-import io.gregor.plugins.internal.deploy.Readiness;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.judge.TrialCounters;
+import io.gregor.plugins.internal.judge.TrialJudge;
+import io.gregor.plugins.internal.judge.TrialSample;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +44,7 @@ public final class Trials {
 
     private final Deployment deployment;
     private final DeployerParts parts;
+    private final BundleSwitch bundleSwitch;
     private final Time time;
     private final TrialCounters counters;
     private final TrialReport report;
@@ -52,6 +53,7 @@ public final class Trials {
     public Trials(Deployment deployment) {
         this.deployment = deployment;
         this.parts = deployment.parts();
+        this.bundleSwitch = parts.bundleSwitch();
         this.time = parts.time();
         this.counters = new TrialCounters(parts.servingStates());
         this.report = new TrialReport(parts.report());
@@ -67,9 +69,8 @@ public final class Trials {
             JarIntake.CheckedJar taken = parts.intake()
                     .take(jar)
                     .orElseThrow(() -> new RefusedJarException("it is not a complete jar", "copy it again"));
-            Trial trial = installed(jar, taken, terms, who, outcome);
-            byName.put(trial.plugin().name(), trial);
-            start(trial);
+            var unused =
+                    begin(jar, taken, terms, TrialRules.OF_COMMAND, who).begun().thenAccept(outcome::complete);
         } catch (RefusedJarException why) {
             outcome.complete(report.refused(jar, why));
         } catch (IOException fault) {
@@ -79,13 +80,19 @@ public final class Trials {
         }
     }
 
-    /** Puts a checked jar on trial for a rollout. */
-    Trial beginForRollout(Path jar, JarIntake.CheckedJar taken, Terms terms, String who)
+    /** Puts a checked jar on trial. {@link Trial#begun} tells whether it comes to serve. */
+    Trial begin(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
             throws RefusedJarException, IOException {
-        Trial trial = installed(jar, taken, terms, who, new CompletableFuture<>());
-        trial.joinRollout();
-        byName.put(trial.plugin().name(), trial);
-        start(trial);
+        Trial trial = installed(jar, taken, terms, rules, who);
+        PluginBundle plugin = trial.plugin();
+        byName.put(plugin.name(), trial);
+        plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
+        try {
+            bundleSwitch.stage(plugin);
+            serveIfReady(trial);
+        } catch (RefusedJarException why) {
+            refuse(trial, why);
+        }
         return trial;
     }
 
@@ -94,8 +101,7 @@ public final class Trials {
         return byName.containsValue(trial);
     }
 
-    private Trial installed(
-            Path jar, JarIntake.CheckedJar taken, Terms terms, String who, CompletableFuture<Outcome> outcome)
+    private Trial installed(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
             throws RefusedJarException, IOException {
         Path copy = taken.copy().resolveSibling(taken.copy().getFileName() + ".trial");
         boolean isDone = false;
@@ -106,7 +112,7 @@ public final class Trials {
             Files.copy(taken.copy(), copy, StandardCopyOption.REPLACE_EXISTING);
             parts.installer().install(plugin, taken);
             isDone = true;
-            return new Trial(plugin, copy, terms, who, outcome);
+            return new Trial(plugin, copy, terms, rules, who);
         } finally {
             Files.deleteIfExists(taken.copy());
             if (!isDone) {
@@ -128,25 +134,12 @@ public final class Trials {
         deployment.checkReplaceable(name);
     }
 
-    private void start(Trial trial) {
-        PluginBundle plugin = trial.plugin();
-        plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
-        plugin.deadlineNs(time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(PluginSwitcher.READY_LIMIT_MS));
-        parts.servingStates().update(Map.of(plugin.bundleId(), ServingState.STAGED));
-        try {
-            parts.installer().start(plugin);
-            checkReadiness(trial);
-        } catch (RefusedJarException why) {
-            refuse(trial, why);
-        }
-    }
-
     /** Advances all trials. Returns the milliseconds until the next poll is due. */
     public long poll() {
         long nextMs = Long.MAX_VALUE;
         for (Trial trial : List.copyOf(byName.values())) {
             if (trial.judge() == null) {
-                checkReadiness(trial);
+                serveIfReady(trial);
                 nextMs = SOON_MS;
             } else if (trial.isDue(time.hiResClockMs())) {
                 judge(trial);
@@ -155,41 +148,28 @@ public final class Trials {
         return byName.isEmpty() ? Long.MAX_VALUE : Math.min(nextMs, SAMPLE_MS);
     }
 
-    private void checkReadiness(Trial trial) {
-        Bundle bundle = Objects.requireNonNull(trial.plugin().bundle());
+    private void serveIfReady(Trial trial) {
         PluginBundle previous = previous(trial);
-        Bundle live = previous == null ? null : previous.bundle();
-        Readiness readiness = parts.readinessCheck().check(bundle, live);
-        boolean isLate = time.nanoseconds() - trial.plugin().deadlineNs() >= 0;
-        switch (readiness.kind()) {
-            case READY -> serve(trial, bundle, live);
-            case FAILED -> refuse(trial, new RefusedJarException(readiness.reason(), readiness.advice()));
-            case WAITING -> {
-                if (isLate) {
-                    refuse(trial, new RefusedJarException(readiness.reason(), readiness.advice()));
-                }
-            }
-        }
-    }
-
-    private void serve(Trial trial, Bundle bundle, @Nullable Bundle live) {
         try {
-            if (trial.isOfRollout()) {
-                TrialEligibility.checkRollout(
-                        OfferedService.of(bundle), live == null ? List.of() : OfferedService.of(live), others(bundle));
-            } else {
-                TrialEligibility.check(OfferedService.of(bundle), others(bundle));
+            if (bundleSwitch
+                    .check(trial.plugin(), bundleSwitch.excusedBy(previous), true)
+                    .isReady()) {
+                Bundle bundle = Objects.requireNonNull(trial.plugin().bundle());
+                Bundle live = previous == null ? null : previous.bundle();
+                List<OfferedService> ofLive = live == null ? List.of() : OfferedService.of(live);
+                trial.rules().eligibility().check(OfferedService.of(bundle), ofLive, others(bundle));
+                serve(trial);
             }
         } catch (RefusedJarException why) {
             refuse(trial, why);
-            return;
         }
+    }
+
+    private void serve(Trial trial) {
         PluginBundle plugin = trial.plugin();
         long nowMs = time.hiResClockMs();
         trial.serves(new TrialJudge(trial.terms(), sample(trial, nowMs)), nowMs);
-        parts.servingStates()
-                .update(Map.of(
-                        plugin.bundleId(), ServingState.trial(trial.terms().sharePercent())));
+        bundleSwitch.serveShare(plugin, trial.terms().sharePercent());
         plugin.become(State.TRIAL, "", time.milliseconds());
         plugin.trial(trial.lines(nowMs));
         trial.begun().complete(report.begun(trial, previous(trial)));
@@ -217,7 +197,7 @@ public final class Trials {
         TrialJudge judge = Objects.requireNonNull(trial.judge());
         long nowMs = time.hiResClockMs();
         TrialSample sample = sample(trial, nowMs);
-        String fault = (trial.isOfRollout() ? judge.faults(sample) : judge.evaluate(sample)).orElse("");
+        String fault = trial.rules().limits().apply(judge, sample).orElse("");
         if (trial.plugin().bundle() == null
                 || Objects.requireNonNull(trial.plugin().bundle()).getState() != Bundle.ACTIVE) {
             fault = "its bundle has stopped by itself";
@@ -226,7 +206,7 @@ public final class Trials {
         trial.fault(fault);
         trial.uses(judge.uses());
         if (!fault.isEmpty()) {
-            withdraw(trial, ServingState.REMOVED);
+            withdraw(trial);
             report.takenOut(trial, previous(trial), fault);
         } else if (trial.isOver(nowMs)) {
             keep(trial);
@@ -279,7 +259,7 @@ public final class Trials {
                     "no plugin of this name is on trial: name=" + name + "; plugin:list state=trial shows those"));
             return;
         }
-        if (trial.isOfRollout()) {
+        if (!trial.rules().isKeptByCommand()) {
             outcome.complete(new Outcome(
                     false, "a rollout decides on this plugin: name=" + name + "; see rollout:show, or rollout:abort"));
             return;
@@ -309,7 +289,7 @@ public final class Trials {
         }
         trial.fault("the plugin was removed by " + who);
         count(trial);
-        withdraw(trial, ServingState.REMOVED);
+        withdraw(trial);
         outcome.complete(report.removed(trial, previous(trial), who));
         return true;
     }
@@ -319,7 +299,7 @@ public final class Trials {
         for (Trial trial : List.copyOf(byName.values())) {
             trial.fault(reason);
             count(trial);
-            withdraw(trial, ServingState.REMOVED);
+            withdraw(trial);
             if (trial.judge() != null) {
                 report.takenOut(trial, previous(trial), reason);
             }
@@ -335,11 +315,10 @@ public final class Trials {
     }
 
     /** Sends all new requests to the previous handlers. The plugin finishes its in-flight requests. */
-    private void withdraw(Trial trial, ServingState state) {
+    private void withdraw(Trial trial) {
         PluginBundle plugin = trial.plugin();
-        parts.servingStates().update(Map.of(plugin.bundleId(), state));
+        bundleSwitch.goBack(plugin, null);
         plugin.become(State.LEAVING, "", time.milliseconds());
-        parts.drainer().add(plugin);
         end(trial);
     }
 
@@ -347,7 +326,7 @@ public final class Trials {
     private void refuse(Trial trial, RefusedJarException why) {
         PluginBundle plugin = trial.plugin();
         trial.fault(why.line());
-        parts.drainer().stopNow(plugin);
+        bundleSwitch.discard(plugin);
         trial.begun().complete(report.refused(plugin.file(), why));
         end(trial);
     }

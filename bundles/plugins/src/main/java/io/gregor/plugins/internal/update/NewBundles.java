@@ -4,10 +4,12 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.http.HttpListeners;
 import io.gregor.plugins.internal.code.OwnClasses;
 import io.gregor.plugins.internal.deploy.DeployerParts;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
-import io.gregor.plugins.internal.deploy.Readiness;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.judge.FailureRule;
+import io.gregor.plugins.internal.judge.NewBundleJudge;
+import io.gregor.plugins.internal.switching.BundleReadiness;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -31,7 +32,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
 /** Installs, starts and uninstalls the bundles of an update. Owned by the deployer thread. */
 final class NewBundles {
     /** What to do about any bundle of a release that does not work. */
-    static final String ADVICE = "report this with logs/server.log to those who made the release";
+    static final String ADVICE = NewBundleJudge.ADVICE;
 
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -86,9 +87,19 @@ final class NewBundles {
         awaitReady(one, excused);
     }
 
+    /** Like {@link #start}, beside the old version: its services get no requests yet. */
+    void stage(PluginBundle one, Set<String> excused) throws RefusedJarException {
+        starting(() -> parts.bundleSwitch().stage(one));
+        awaitReady(one, excused);
+    }
+
     void startOnly(PluginBundle one) throws RefusedJarException {
+        starting(() -> parts.bundleSwitch().start(one));
+    }
+
+    private void starting(NewBundleJudge.Step start) throws RefusedJarException {
         try {
-            parts.installer().start(one);
+            start.run();
         } catch (RefusedJarException why) {
             pause(0); // if the node stops, that is the reason
             throw new RefusedJarException(why.reason(), ADVICE);
@@ -96,24 +107,27 @@ final class NewBundles {
     }
 
     void awaitReady(PluginBundle one, Set<String> excused) throws RefusedJarException {
-        long deadlineMs = parts.time().hiResClockMs() + PluginSwitcher.READY_LIMIT_MS;
-        for (Readiness now = readiness(one, excused);
-                now.kind() != Readiness.Kind.READY;
-                now = readiness(one, excused)) {
-            if (parts.time().hiResClockMs() >= deadlineMs) {
-                throw new RefusedJarException(now.reason(), ADVICE);
-            }
+        while (!check(one, excused, true).isReady()) {
             pause();
         }
     }
 
     /** Throws if the bundle will never be ready. */
-    Readiness readiness(PluginBundle one, Set<String> excused) throws RefusedJarException {
-        Readiness readiness = parts.readinessCheck().checkExcept(bundle(one), excused);
-        if (readiness.kind() == Readiness.Kind.FAILED) {
-            throw new RefusedJarException(readiness.reason(), ADVICE);
+    BundleReadiness readiness(PluginBundle one, Set<String> excused) throws RefusedJarException {
+        return check(one, excused, false);
+    }
+
+    private BundleReadiness check(PluginBundle one, Set<String> excused, boolean isTimed) throws RefusedJarException {
+        try {
+            return parts.bundleSwitch().check(one, excused, isTimed);
+        } catch (RefusedJarException why) {
+            throw new RefusedJarException(why.reason(), ADVICE);
         }
-        return readiness;
+    }
+
+    /** The judge of the new bundles, with the limit of {@code --max-errors}. */
+    NewBundleJudge judge(double errorPercent) {
+        return new NewBundleJudge(parts.servingStates(), new FailureRule(errorPercent), parts.time(), this::pause);
     }
 
     /** Whether a resolved bundle can leave and take state at all. */
@@ -155,7 +169,7 @@ final class NewBundles {
     }
 
     void awaitHttpListeners(int count) throws RefusedJarException {
-        long deadlineMs = parts.time().hiResClockMs() + PluginSwitcher.READY_LIMIT_MS;
+        long deadlineMs = parts.time().hiResClockMs() + BundleSwitch.READY_LIMIT_MS;
         while (httpListeners() < count) {
             if (parts.time().hiResClockMs() >= deadlineMs) {
                 throw new RefusedJarException("an HTTP listener does not open again", "the log says why");
@@ -166,7 +180,7 @@ final class NewBundles {
 
     /** The components of a running bundle that are not ready. */
     Set<String> unsatisfied(PluginBundle one) {
-        return parts.readinessCheck().unsatisfied(bundle(one));
+        return parts.bundleSwitch().excusedBy(one);
     }
 
     /** Uninstalls a bundle that has no request in flight. */
@@ -184,7 +198,7 @@ final class NewBundles {
         if (isNodeStopping()) {
             throw new RefusedJarException("the node stops", "start it, and update again");
         }
-        LockSupport.parkNanos(ns);
+        parts.time().sleep(TimeUnit.NANOSECONDS.toMillis(ns));
     }
 
     boolean isNodeStopping() {

@@ -1,15 +1,14 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.OfferedService;
-import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.judge.NewBundleJudge;
+import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.trial.Trials;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -19,7 +18,7 @@ import java.util.stream.Collectors;
  * Takes over a handler or security bundle while its old version runs. If a plugin has replaced that version, the plugin
  * serves on, and the new version is not started until the plugin is removed. Owned by the deployer thread.
  */
-final class SideBySide implements Takeover {
+final class SideBySide implements Takeover, NewBundleJudge.Watched {
     private final Deployment deployment;
     private final DeployerParts parts;
     private final NewBundles bundles;
@@ -41,7 +40,8 @@ final class SideBySide implements Takeover {
         return next.name();
     }
 
-    PluginBundle next() {
+    @Override
+    public PluginBundle next() {
         return next;
     }
 
@@ -51,14 +51,13 @@ final class SideBySide implements Takeover {
         if (!isInService) {
             return;
         }
-        parts.servingStates().update(Map.of(next.bundleId(), ServingState.STAGED));
-        bundles.start(next, bundles.unsatisfied(old));
+        bundles.stage(next, bundles.unsatisfied(old));
         requireAll("it does not serve api.key=", OfferedService::keys);
         requireAll("it does not offer service=", SideBySide::typesOfTheApi);
         if (Trials.isEligible(NewBundles.bundle(next))) {
-            parts.servingStates().update(Map.of(next.bundleId(), ServingState.trial(100)));
+            parts.bundleSwitch().serveShare(next, 100);
         } else {
-            serve(next, old, ServingState.REPLACED);
+            parts.bundleSwitch().serveAll(next, old);
             requireNone("it fails for listener=", parts.servingStates().listenersOf(old.bundleId()));
         }
     }
@@ -88,35 +87,25 @@ final class SideBySide implements Takeover {
                 .toList();
     }
 
-    /** Lets the old version take the new requests until {@link #keep}. */
-    void withhold() {
-        serve(old, next, ServingState.STAGED);
+    @Override
+    public void withhold() {
+        parts.bundleSwitch().withhold(next, old);
     }
 
     @Override
     public void back() {
-        if (isInService) {
-            serve(old, next, ServingState.REMOVED);
-        }
-        drain(next);
+        next.leaveDistribution();
+        parts.bundleSwitch().goBack(next, isInService ? old : null);
     }
 
     @Override
     public void keep() {
-        if (isInService) {
-            serve(next, old, ServingState.REPLACED);
-        }
         deployment.replaceStock(next);
-        drain(old);
-    }
-
-    private void serve(PluginBundle one, PluginBundle other, ServingState ofOther) {
-        parts.servingStates().update(Map.of(one.bundleId(), ServingState.LIVE, other.bundleId(), ofOther));
-    }
-
-    private void drain(PluginBundle one) {
-        one.leaveDistribution();
-        parts.drainer().cancel(one);
-        parts.drainer().add(one);
+        old.leaveDistribution();
+        if (isInService) {
+            parts.bundleSwitch().keep(next, old);
+        } else {
+            parts.drainer().add(old);
+        }
     }
 }

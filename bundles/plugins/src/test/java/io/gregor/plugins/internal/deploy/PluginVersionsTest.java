@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.jar.BundleManifest;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,8 @@ import io.gregor.api.RequestFilter;
 import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.plugins.internal.switching.RoleServingStates;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;

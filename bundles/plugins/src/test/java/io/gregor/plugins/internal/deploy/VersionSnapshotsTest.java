@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.handover.PluginsState;
 import io.gregor.plugins.internal.jar.BundleManifest;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.testing.Fake;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Version;
@@ -63,6 +65,7 @@ class VersionSnapshotsTest {
 
     private static VersionSnapshots empty() {
         DeployerParts parts = DeployerParts.of(
+                Time.SYSTEM,
                 Fake.of(BundleContext.class, Map.of()),
                 Fake.of(ServiceComponentRuntime.class, Map.of()),
                 Path.of("unused"),

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
-import io.gregor.plugins.internal.deploy.OfferedService;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.OfferedService;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -79,28 +79,20 @@ class TrialsTest {
                 Files.createFile(home.resolve("copy.jar")),
                 new BundleManifest("com.example", new Version(1, 0, 0), Set.of(), false),
                 0);
-        return trials.beginForRollout(
-                home.resolve("example.jar"), taken, new Plugins.Terms(100, Duration.ZERO, 1, 2), "operator");
+        return trials.begin(
+                home.resolve("example.jar"),
+                taken,
+                new Plugins.Terms(100, Duration.ZERO, 1, 2),
+                TrialRules.OF_ROLLOUT,
+                "operator");
     }
 
     private Trials trials() {
         BundleContext context = context();
         ServiceComponentRuntime runtime =
                 Fake.of(ServiceComponentRuntime.class, Map.of("getComponentDescriptionDTOs", List.of()));
-        DeployerParts usual = DeployerParts.of(context, runtime, home, () -> 0, () -> null, PluginsState.empty());
-        DeployerParts parts = new DeployerParts(
-                time(),
-                usual.calls(),
-                usual.intake(),
-                usual.installer(),
-                usual.readinessCheck(),
-                usual.overrideCheck(),
-                usual.servingStates(),
-                usual.drainer(),
-                usual.classSwitch(),
-                usual.uncalledFilters(),
-                usual.report(),
-                usual.state());
+        DeployerParts parts =
+                DeployerParts.of(time(), context, runtime, home, () -> 0, () -> null, PluginsState.empty());
         Deployment deployment = new Deployment(context, home.resolve("deploy"), parts, () -> true);
         deployment.start();
         return new Trials(deployment);

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.PlainCode;

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.handover.PluginsState.Mark;
 import io.gregor.internal.handover.PluginsState.PluginCode;
@@ -56,7 +56,7 @@ public final class PluginBundle {
     }
 
     /** A jar that was refused before installation. It is listed under its file name. */
-    static PluginBundle refused(Path file, String reason, long nowMs) {
+    public static PluginBundle refused(Path file, String reason, long nowMs) {
         PluginBundle made = new PluginBundle(String.valueOf(file.getFileName()), "", file, false, nowMs, State.BROKEN);
         made.become(State.BROKEN, reason, nowMs);
         return made;
@@ -77,7 +77,7 @@ public final class PluginBundle {
     }
 
     /** A version that a previous deployer has left. */
-    static PluginBundle of(PluginVersion left, long nowNs) {
+    public static PluginBundle of(PluginVersion left, long nowNs) {
         Set<Mark> marks = left.marks();
         PluginBundle made = new PluginBundle(
                 left.name(), left.version(), left.file(), marks.contains(Mark.STOCK), left.dropOrder(), left.state());
@@ -99,7 +99,7 @@ public final class PluginBundle {
     }
 
     /** For the next deployer, with the places that this version has. */
-    PluginVersion snapshot(Set<Mark> places) {
+    public PluginVersion snapshot(Set<Mark> places) {
         Set<Mark> marks = EnumSet.copyOf(places);
         Map.of(
                         Mark.STOCK,
@@ -134,7 +134,7 @@ public final class PluginBundle {
     }
 
     /** The same installed bundle under the file in {@code deploy/} to which its jar was copied after a trial. */
-    PluginBundle keptAs(Path place, long order) {
+    public PluginBundle keptAs(Path place, long order) {
         PluginBundle made = new PluginBundle(name, version, place, false, order, state);
         made.sinceMs = sinceMs;
         made.requestedBy = requestedBy;
@@ -158,11 +158,11 @@ public final class PluginBundle {
     }
 
     /** Whether its jar was present at startup. */
-    boolean isPresentAtStartup() {
+    public boolean isPresentAtStartup() {
         return isPresentAtStartup;
     }
 
-    void markPresentAtStartup() {
+    public void markPresentAtStartup() {
         isPresentAtStartup = true;
     }
 
@@ -177,7 +177,7 @@ public final class PluginBundle {
     }
 
     /** Orders jars by the time of their deployment; greater is later. */
-    long dropOrder() {
+    public long dropOrder() {
         return dropOrder;
     }
 
@@ -190,12 +190,12 @@ public final class PluginBundle {
     }
 
     /** The package whose absence made it broken; otherwise empty. */
-    String missingPackage() {
+    public String missingPackage() {
         return missingPackage;
     }
 
     /** Marks it as broken. */
-    void broken(RefusedJarException why, long nowMs) {
+    public void broken(RefusedJarException why, long nowMs) {
         become(State.BROKEN, why.line(), nowMs);
         missingPackage = why.missingPackage();
     }
@@ -233,52 +233,52 @@ public final class PluginBundle {
     }
 
     /** Whether its jar was deleted, so that it cannot serve again. */
-    boolean isFileGone() {
+    public boolean isFileGone() {
         return isFileGone;
     }
 
-    void fileGone() {
+    public void fileGone() {
         isFileGone = true;
     }
 
     /** Whether its jar was overwritten. It serves until the new version is ready. */
-    boolean isOverwritten() {
+    public boolean isOverwritten() {
         return isOverwritten;
     }
 
-    void overwritten() {
+    public void overwritten() {
         isOverwritten = true;
     }
 
     /** Whether it has served before. */
-    boolean hasServed() {
+    public boolean hasServed() {
         return hasServed;
     }
 
-    void served() {
+    public void served() {
         hasServed = true;
     }
 
     /** The duration of each deployment step. */
-    StepTimes times() {
+    public StepTimes times() {
         return times;
     }
 
-    void times(StepTimes begun) {
+    public void times(StepTimes begun) {
         times = begun;
     }
 
     /** Milliseconds since its jar was deployed; 0 if it has served before. */
-    long sinceDropMs(long nowMs) {
+    public long sinceDropMs(long nowMs) {
         return hasServed ? 0 : nowMs - TimeUnit.NANOSECONDS.toMillis(dropOrder);
     }
 
-    /** The time by which it must be ready as a candidate; 0 until the deadline is set. */
-    public long deadlineNs() {
+    /** The time by which it must be ready after its start; 0 until the deadline is set. */
+    long deadlineNs() {
         return deadlineNs;
     }
 
-    public void deadlineNs(long until) {
+    void deadlineNs(long until) {
         deadlineNs = until;
     }
 

@@ -1,18 +1,18 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import java.util.concurrent.TimeUnit;
 
 /** How long each step of a deployment took. Owned by the deployer thread. */
-final class StepTimes {
+public final class StepTimes {
     private final StringBuilder text = new StringBuilder();
     private long lastNs;
 
-    StepTimes(long beganNs) {
+    public StepTimes(long beganNs) {
         lastNs = beganNs;
     }
 
     /** Records the end of a step. */
-    void done(String step, long nowNs) {
+    public void done(String step, long nowNs) {
         text.append(text.length() == 0 ? "" : " ")
                 .append(step)
                 .append("Ms=")

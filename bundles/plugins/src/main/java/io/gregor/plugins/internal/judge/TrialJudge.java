@@ -1,9 +1,9 @@
-package io.gregor.plugins.internal.trial;
+package io.gregor.plugins.internal.judge;
 
 import io.gregor.internal.plugin.Plugins.Terms;
-import io.gregor.plugins.internal.trial.TrialSample.FilterTally;
-import io.gregor.plugins.internal.trial.TrialSample.ServedKey;
-import io.gregor.plugins.internal.trial.TrialSample.Tally;
+import io.gregor.plugins.internal.judge.TrialSample.FilterTally;
+import io.gregor.plugins.internal.judge.TrialSample.ServedKey;
+import io.gregor.plugins.internal.judge.TrialSample.Tally;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -21,12 +21,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * uses their metrics from the same window. If these cover too few requests, it uses those from before the trial.
  * Failing that, it expects {@link #UNKNOWN_RESPONSE_NS} and no errors.
  */
-final class TrialJudge {
+public final class TrialJudge {
     /** The minimum number of requests or filter calls for a comparison. */
     static final long MIN_USES = 50;
-
-    /** The minimum number of faults, or of errors above the expected number. Fewer may be chance. */
-    static final long MIN_FAULTS = 5;
 
     /** How many samples must be slow by themselves while the mean is too high. One pause can raise it for long. */
     static final int SLOW_SAMPLES = 3;
@@ -57,6 +54,7 @@ final class TrialJudge {
             ApiKeys.FETCH_SNAPSHOT.id);
 
     private final Terms terms;
+    private final FailureRule rule;
     private final TrialSample start;
     private final Deque<TrialSample> window = new ArrayDeque<>();
     private TrialSample warm;
@@ -64,8 +62,9 @@ final class TrialJudge {
     private int slowSamples;
 
     /** The first sample holds the metrics of the previous handlers from before the trial. */
-    TrialJudge(Terms terms, TrialSample start) {
+    public TrialJudge(Terms terms, TrialSample start) {
         this.terms = terms;
+        this.rule = new FailureRule(terms.errorPercent());
         this.start = start;
         this.warm = start;
         this.last = start;
@@ -73,13 +72,13 @@ final class TrialJudge {
     }
 
     /** Adds a sample. Returns which limit the trial exceeds and by how much; empty if it exceeds none. */
-    Optional<String> evaluate(TrialSample now) {
+    public Optional<String> evaluate(TrialSample now) {
         TrialSample latest = now.since(last);
         return faults(now).or(() -> errors(now.since(window.getFirst()))).or(() -> slow(now, latest));
     }
 
     /** Like {@link #evaluate}, but only with the limits on the plugin's own faults, which no load explains. */
-    Optional<String> faults(TrialSample now) {
+    public Optional<String> faults(TrialSample now) {
         last = now;
         if (warm.uses() - start.uses() < WARM_USES) {
             warm = now;
@@ -93,7 +92,7 @@ final class TrialJudge {
     }
 
     /** Updates {@link #metrics} without checking the limits. */
-    void count(TrialSample now) {
+    public void count(TrialSample now) {
         last = now;
     }
 
@@ -106,13 +105,8 @@ final class TrialJudge {
         return now.atMs() - second.atMs() >= WINDOW_MS && now.uses() - second.uses() >= MIN_USES;
     }
 
-    /** Whether it has served anything yet. */
-    boolean isUsed() {
-        return uses() > 0;
-    }
-
     /** Its requests and filter calls so far. */
-    long uses() {
+    public long uses() {
         return last.uses() - start.uses();
     }
 
@@ -126,41 +120,32 @@ final class TrialJudge {
         FilterTally trial = done.trialFilters();
         FilterTally previous = done.previousFilters();
         double expected = previous.calls() < MIN_USES ? 0 : (double) previous.faults() / previous.calls();
-        return over(
-                "filter faults",
-                trial.faults(),
-                trial.calls(),
-                expected,
-                trial.faults() >= MIN_FAULTS + expected * trial.calls());
+        return over("filter faults", trial.faults(), trial.calls(), expected);
     }
 
     /** Failures are always the handler's own, so those of the previous handlers are not subtracted. */
     private Optional<String> failures(TrialSample done) {
         Tally all = sum(done.trial());
-        return over("failed requests", all.failures(), all.requests(), 0, all.failures() >= MIN_FAULTS);
+        return over("failed requests", all.failures(), all.requests(), 0);
     }
 
     private Optional<String> errors(TrialSample done) {
         Tally all = sum(done.trial());
         double expected = expected(done, tally -> (double) tally.bad() / tally.requests(), 0);
-        return over(
-                "requests with errors",
-                all.bad(),
-                all.requests(),
-                expected,
-                all.requests() >= MIN_USES && all.bad() >= MIN_FAULTS + expected * all.requests());
+        return all.requests() < MIN_USES
+                ? Optional.empty()
+                : over("requests with errors", all.bad(), all.requests(), expected);
     }
 
-    private Optional<String> over(String what, long bad, long all, double expected, boolean isEnough) {
-        double share = all == 0 ? 0 : (double) bad / all;
-        if (!isEnough || (share - expected) * PERCENT <= terms.errorPercent()) {
+    private Optional<String> over(String what, long bad, long all, double expected) {
+        if (all <= 0 || !rule.isBroken(bad, all, expected)) {
             return Optional.empty();
         }
         return Optional.of(String.format(
                 Locale.ROOT,
                 "%s are %.2f%% (%d of %d), expected %.2f%%, limit %.2f%% above",
                 what,
-                share * PERCENT,
+                (double) bad / all * PERCENT,
                 bad,
                 all,
                 expected * PERCENT,
@@ -181,19 +166,19 @@ final class TrialJudge {
 
     /** Compares the mean of a part of the window with the limit of all of it. */
     private Optional<String> slowness(TrialSample part, TrialSample done) {
-        return over(
+        return slower(
                         "mean response time",
                         responseNs(part),
                         previousResponseNs(done),
                         sum(done.trial()).requests())
-                .or(() -> over(
+                .or(() -> slower(
                         "mean time of its filters",
                         filterNs(part.trialFilters()),
                         previousFilterNs(done),
                         done.trialFilters().calls()));
     }
 
-    private Optional<String> over(String what, double meanNs, double previousNs, long uses) {
+    private Optional<String> slower(String what, double meanNs, double previousNs, long uses) {
         double limitNs = previousNs * terms.latencyFactor() + TOLERANCE_NS;
         if (uses < MIN_USES || meanNs <= limitNs) {
             return Optional.empty();
@@ -264,7 +249,7 @@ final class TrialJudge {
     }
 
     /** The trial's metrics since its start and the expected values, on one line. */
-    String metrics() {
+    public String metrics() {
         TrialSample done = last.since(start);
         Tally all = sum(done.trial());
         long previousRequests = done.trial().keySet().stream()

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.trial;
+package io.gregor.plugins.internal.judge;
 
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Map;
  * @param previousFilters the counters of the previous version's filters; zero if there is no such version
  * @param disabledFilters the names of the trial's disabled filters
  */
-record TrialSample(
+public record TrialSample(
         long atMs,
         Map<ServedKey, Tally> trial,
         Map<ServedKey, Tally> previous,

@@ -3,35 +3,29 @@ package io.gregor.plugins.internal.deploy;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.Plugins.State;
-import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.switching.BundleReadiness;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.StepTimes;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.Bundle;
 
 /**
- * Brings the wanted version of a plugin into service. It starts the bundle and checks its readiness. Then it either
- * switches to the bundle atomically or uninstalls it. {@link ReplacedPluginDrainer} drains the previous version.
- * Owned by the deployer thread.
- *
- * <pre>
- *  installed ──begin──▶ STAGED ──ready──▶ LIVE ──another is LIVE──▶ REPLACED or REMOVED ──drained──▶ stopped
- *                        └────broken──▶ stopped, uninstalled
- * </pre>
+ * Has the {@link BundleSwitch} put the wanted version of a plugin into service. That version is the candidate until it
+ * is ready, and is then kept at once. If it is refused, the next in the order of precedence is wanted. Owned by the
+ * deployer thread.
  */
-public final class PluginSwitcher {
-    /** How long a replacement may wait for the services that its components reference. */
-    public static final long READY_LIMIT_MS = 10_000;
-
+final class VersionSelector {
     private final DeployerParts parts;
+    private final BundleSwitch bundleSwitch;
     private final Time time;
     private final BooleanSupplier isNodeReady;
     private final Function<PluginBundle, List<PluginCode>> codeWith;
@@ -43,10 +37,11 @@ public final class PluginSwitcher {
      * @param isNodeReady whether all roles are ready, and have therefore registered their services
      * @param codeWith the code of all plugins, with the given version as the only one of its name
      */
-    PluginSwitcher(
+    VersionSelector(
             DeployerParts parts, BooleanSupplier isNodeReady, Function<PluginBundle, List<PluginCode>> codeWith) {
         this.codeWith = codeWith;
         this.parts = parts;
+        this.bundleSwitch = parts.bundleSwitch();
         this.time = parts.time();
         this.isNodeReady = isNodeReady;
     }
@@ -62,7 +57,7 @@ public final class PluginSwitcher {
         PluginBundle candidate = all.candidate();
         if (candidate != null && candidate != wanted) {
             all.candidate(null);
-            discard(candidate);
+            bundleSwitch.discard(candidate);
         }
         if (wanted != null && wanted.bundle() == null && !install(all, wanted)) {
             reconcile(all);
@@ -87,21 +82,21 @@ public final class PluginSwitcher {
         }
         PluginBundle serving = all.serving();
         if (serving != null && serving.state() == State.WAITING) {
-            Readiness readiness = parts.readinessCheck().check(Objects.requireNonNull(serving.bundle()), null);
-            if (readiness.kind() == Readiness.Kind.READY) {
-                becomeLive(serving);
-            } else {
-                serving.become(State.WAITING, readiness.reason() + "; " + readiness.advice(), time.milliseconds());
-            }
+            show(
+                    serving,
+                    parts.readinessCheck()
+                            .check(Objects.requireNonNull(serving.bundle()), Set.of())
+                            .line());
         } else if (serving != null && serving.state() == State.LIVE) {
-            becomeLive(serving);
+            show(serving, "");
         }
         return all.candidate() != null;
     }
 
     /** A version with a filter that no request reaches serves, but waits, for instance for a listener or a handler. */
-    private void becomeLive(PluginBundle serving) {
-        String reason = parts.uncalledFilters().reason(serving).orElse("");
+    private void show(PluginBundle serving, String notReady) {
+        String reason =
+                notReady.isEmpty() ? parts.uncalledFilters().reason(serving).orElse("") : notReady;
         serving.become(reason.isEmpty() ? State.LIVE : State.WAITING, reason, time.milliseconds());
     }
 
@@ -137,86 +132,63 @@ public final class PluginSwitcher {
 
     private void startCandidate(PluginVersions all, PluginBundle wanted) {
         all.candidate(wanted);
-        wanted.deadlineNs(0);
         if (wanted.hasServed()) {
             wanted.times(new StepTimes(time.nanoseconds()));
         }
-        parts.servingStates().update(Map.of(wanted.bundleId(), ServingState.STAGED));
-        parts.drainer().cancel(wanted);
         try {
-            parts.installer().start(wanted);
+            bundleSwitch.stage(wanted);
         } catch (RefusedJarException why) {
-            broken(all, wanted, why);
-            reconcile(all);
+            refuse(all, wanted, why);
             return;
         }
         wanted.times().done("start", time.nanoseconds());
         checkCandidate(all, wanted);
     }
 
+    /** While the node starts, services can be registered late: nothing is excused, and no time limit runs. */
     private void checkCandidate(PluginVersions all, PluginBundle candidate) {
         PluginBundle previous = all.serving();
-        Bundle bundle = Objects.requireNonNull(candidate.bundle());
-        Readiness readiness = parts.readinessCheck()
-                .check(bundle, previous != null && isNodeReady.getAsBoolean() ? previous.bundle() : null);
-        switch (readiness.kind()) {
-            case READY -> switchTo(all, candidate, State.LIVE, "");
-            case FAILED -> refuse(all, candidate, readiness);
-            case WAITING -> {
-                String reason = readiness.reason() + "; " + readiness.advice();
-                if (previous == null && !parts.overrideCheck().isOverriding(bundle)) {
-                    switchTo(all, candidate, State.WAITING, reason);
-                } else if (isTooLate(candidate)) {
-                    refuse(all, candidate, readiness);
-                } else {
-                    candidate.become(State.WAITING, reason, time.milliseconds());
-                }
+        boolean isReady = isNodeReady.getAsBoolean();
+        try {
+            BundleReadiness readiness =
+                    bundleSwitch.check(candidate, bundleSwitch.excusedBy(isReady ? previous : null), isReady);
+            if (readiness.isReady()
+                    || (previous == null
+                            && !parts.overrideCheck().isOverriding(Objects.requireNonNull(candidate.bundle())))) {
+                switchTo(all, candidate, readiness.line());
+            } else {
+                candidate.become(State.WAITING, readiness.line(), time.milliseconds());
             }
+        } catch (RefusedJarException why) {
+            refuse(all, candidate, why);
         }
     }
 
-    private void refuse(PluginVersions all, PluginBundle candidate, Readiness readiness) {
-        broken(all, candidate, new RefusedJarException(readiness.reason(), readiness.advice()));
+    private void refuse(PluginVersions all, PluginBundle candidate, RefusedJarException why) {
+        broken(all, candidate, why);
         reconcile(all);
     }
 
-    /** The timeout starts when the node is ready, because services can be registered late during startup. */
-    private boolean isTooLate(PluginBundle candidate) {
-        long nowNs = time.nanoseconds();
-        if (candidate.deadlineNs() == 0 && isNodeReady.getAsBoolean()) {
-            candidate.deadlineNs(nowNs + TimeUnit.MILLISECONDS.toNanos(READY_LIMIT_MS));
-        }
-        return candidate.deadlineNs() != 0 && nowNs - candidate.deadlineNs() >= 0;
-    }
-
-    private void switchTo(PluginVersions all, PluginBundle next, State state, String reason) {
+    private void switchTo(PluginVersions all, PluginBundle next, String notReady) throws RefusedJarException {
         PluginBundle previous = all.serving();
-        try {
-            var unused = prepareClasses(all, next).commit();
-        } catch (RefusedJarException why) {
-            broken(all, next, why);
-            reconcile(all);
-            return;
-        }
+        var unused = prepareClasses(all, next).commit();
         next.times().done("ready", time.nanoseconds());
-        if (previous == null) {
-            parts.servingStates().update(Map.of(next.bundleId(), ServingState.LIVE));
-        } else {
-            ServingState previousState = previous.isFileGone() ? ServingState.REMOVED : ServingState.REPLACED;
-            parts.servingStates()
-                    .update(Map.of(next.bundleId(), ServingState.LIVE, previous.bundleId(), previousState));
-        }
+        serve(all, next);
         next.times().done("switch", time.nanoseconds());
-        all.candidate(null);
-        all.serve(next);
-        if (state == State.LIVE) {
-            becomeLive(next);
-        } else {
-            next.become(state, reason, time.milliseconds());
-        }
-        drain(previous);
+        show(next, notReady);
         parts.report().serves(next, previous, next.sinceDropMs(time.milliseconds()));
         next.served();
+    }
+
+    private void serve(PluginVersions all, PluginBundle next) {
+        PluginBundle previous = all.serving();
+        bundleSwitch.keep(next, previous);
+        all.candidate(null);
+        all.serve(next);
+        if (previous != null) {
+            State state = previous.isFileGone() || previous.isOverwritten() ? State.LEAVING : State.BEHIND;
+            previous.become(state, "", time.milliseconds());
+        }
     }
 
     /** Instantiates the classes that the configuration takes from a version that is about to serve. */
@@ -224,40 +196,22 @@ public final class PluginSwitcher {
         return parts.classSwitch().prepare(next, all.serving(), codeWith.apply(next));
     }
 
-    private void drain(@Nullable PluginBundle previous) {
-        if (previous != null) {
-            State nextState = previous.isFileGone() || previous.isOverwritten() ? State.LEAVING : State.BEHIND;
-            previous.become(nextState, "", time.milliseconds());
-            parts.drainer().add(previous);
-        }
-    }
-
     /** Switches all connections atomically to a version that was on trial. It becomes the latest of its name. */
     void keep(PluginVersions all, PluginBundle tried) {
         PluginBundle candidate = all.candidate();
-        PluginBundle previous = all.serving();
         all.add(tried);
-        all.candidate(null);
-        all.serve(tried);
-        if (previous == null) {
-            parts.servingStates().update(Map.of(tried.bundleId(), ServingState.LIVE));
-        } else {
-            parts.servingStates()
-                    .update(Map.of(tried.bundleId(), ServingState.LIVE, previous.bundleId(), ServingState.REPLACED));
-        }
-        becomeLive(tried);
-        drain(previous);
+        serve(all, tried);
+        show(tried, "");
         if (candidate != null) {
-            discard(candidate);
+            bundleSwitch.discard(candidate);
         }
     }
 
     private void removeServing(PluginVersions all) {
         PluginBundle previous = Objects.requireNonNull(all.serving());
-        parts.servingStates().update(Map.of(previous.bundleId(), ServingState.REMOVED));
+        bundleSwitch.goBack(previous, null);
         all.serve(null);
         previous.become(State.LEAVING, "", time.milliseconds());
-        parts.drainer().add(previous);
         parts.report().removed(previous);
     }
 
@@ -267,19 +221,8 @@ public final class PluginSwitcher {
         if (all.candidate() == plugin) {
             all.candidate(null);
         }
-        discard(plugin);
+        bundleSwitch.discard(plugin);
         plugin.broken(why, time.milliseconds());
         parts.report().refused(plugin, why, all.serving());
-    }
-
-    private void discard(PluginBundle plugin) {
-        long bundleId = plugin.bundleId();
-        if (bundleId >= 0 && parts.servingStates().inFlight(bundleId) > 0) {
-            parts.servingStates()
-                    .update(Map.of(bundleId, ServingState.REMOVED)); // still draining from its earlier service
-            parts.drainer().add(plugin);
-        } else if (bundleId >= 0) {
-            parts.drainer().stopNow(plugin);
-        }
     }
 }

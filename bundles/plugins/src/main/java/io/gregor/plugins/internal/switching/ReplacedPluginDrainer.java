@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.ServingState;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplacedPluginDrainer {
     /** The poll delay when no bundle is draining. */
-    static final long NEVER = Long.MAX_VALUE;
+    public static final long NEVER = Long.MAX_VALUE;
 
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Departures");
     private static final long SOON_MS = 20;
@@ -35,7 +35,7 @@ public final class ReplacedPluginDrainer {
     private final LongSupplier swapTimeoutMs;
     private final List<Drain> drains = new ArrayList<>();
 
-    ReplacedPluginDrainer(
+    public ReplacedPluginDrainer(
             RoleServingStates servingStates,
             ActivatedServices activated,
             BundleInstaller installer,
@@ -48,8 +48,9 @@ public final class ReplacedPluginDrainer {
         this.swapTimeoutMs = swapTimeoutMs;
     }
 
-    /** Starts to drain a bundle. Its serving state must already exclude new requests. */
+    /** Starts to drain a bundle, or starts again. Its serving state must already exclude new requests. */
     public void add(PluginBundle plugin) {
+        cancel(plugin);
         long nowNs = time.nanoseconds();
         long deadlineNs = nowNs + TimeUnit.MILLISECONDS.toNanos(swapTimeoutMs.getAsLong());
         drains.add(new Drain(plugin, nowNs, deadlineNs));
@@ -60,19 +61,19 @@ public final class ReplacedPluginDrainer {
         return drains.removeIf(drain -> drain.plugin == plugin);
     }
 
-    List<PluginBundle> draining() {
+    public List<PluginBundle> draining() {
         return drains.stream().map(drain -> drain.plugin).toList();
     }
 
     /** The draining bundles that cannot serve again. */
-    List<PluginBundle> leaving() {
+    public List<PluginBundle> leaving() {
         return draining().stream()
                 .filter(plugin -> plugin.state() == State.LEAVING)
                 .toList();
     }
 
     /** Whether the bundle is draining. */
-    boolean has(PluginBundle plugin) {
+    public boolean has(PluginBundle plugin) {
         return drains.stream().anyMatch(drain -> drain.plugin == plugin);
     }
 
@@ -80,7 +81,7 @@ public final class ReplacedPluginDrainer {
      * Stops the bundles that have drained. A bundle is stopped on its second poll at the earliest, so that other
      * components can release its classes in between. Returns the milliseconds until the next poll, or {@link #NEVER}.
      */
-    long poll() {
+    public long poll() {
         long nowNs = time.nanoseconds();
         long nextMs = NEVER;
         for (Iterator<Drain> each = drains.iterator(); each.hasNext(); ) {

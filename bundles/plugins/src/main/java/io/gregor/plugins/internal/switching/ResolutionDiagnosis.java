@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.util.List;

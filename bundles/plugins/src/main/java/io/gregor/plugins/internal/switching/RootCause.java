@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.context.PluginBeans;
 import io.gregor.internal.context.PluginContext;
@@ -6,6 +6,7 @@ import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.code.BundleWeaving;
+import io.gregor.plugins.internal.deploy.LastingServices;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PlainManifest;
 import io.gregor.plugins.internal.jar.RefusedJarException;
@@ -43,7 +44,7 @@ public final class BundleInstaller {
     private final LastingServices lasting;
     private final AtomicLong count;
 
-    BundleInstaller(BundleContext context, PluginCalls calls, PluginsState state) {
+    public BundleInstaller(BundleContext context, PluginCalls calls, PluginsState state) {
         this.plainCopies = new PlainCopies(state.work().plainCopies());
         this.lasting = new LastingServices(context, state.services());
         this.count = state.work().count();
@@ -119,7 +120,7 @@ public final class BundleInstaller {
     }
 
     /** Uninstalls a plugin. A bundle of the distribution is only stopped. Returns false if the stop hangs. */
-    boolean uninstall(PluginBundle plugin) {
+    public boolean uninstall(PluginBundle plugin) {
         Bundle bundle = plugin.bundle();
         if (bundle == null) {
             return true;

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.FilterRow;
@@ -31,7 +31,7 @@ public final class RoleServingStates {
     private final AtomicReference<Map<Long, ServingState>> states;
 
     /** A deployer whose bundle has stopped reaches the dispatchers that its successor has bound. */
-    RoleServingStates(Bound bound) {
+    public RoleServingStates(Bound bound) {
         roles = bound.dispatchers();
         uses = bound.uses();
         states = bound.states();
@@ -81,7 +81,7 @@ public final class RoleServingStates {
     }
 
     /** Why filters of a bundle were disabled before their first call, which is for their properties. */
-    List<String> invalidFilters(String nameAndVersion) {
+    public List<String> invalidFilters(String nameAndVersion) {
         return disabled(nameAndVersion)
                 .filter(row -> row.calls() == 0 && row.faults() == 0)
                 .map(FilterRow::reason)
@@ -95,7 +95,7 @@ public final class RoleServingStates {
     }
 
     /** Whether any role serves this API key. */
-    boolean hasHandler(int key) {
+    public boolean hasHandler(int key) {
         return views.stream().flatMap(view -> view.handlers().stream()).anyMatch(row -> row.apiKey() == key);
     }
 
@@ -105,7 +105,7 @@ public final class RoleServingStates {
     }
 
     /** Changes the states of the given bundles in one step. Called on the deployer thread. */
-    public void update(Map<Long, ServingState> changes) {
+    void update(Map<Long, ServingState> changes) {
         Map<Long, ServingState> next = new HashMap<>(current());
         changes.forEach((bundle, state) -> {
             if (state.equals(ServingState.LIVE)) {
@@ -115,6 +115,11 @@ public final class RoleServingStates {
             }
         });
         states.set(Map.copyOf(next));
+        publish();
+    }
+
+    /** Passes the states to all dispatchers and uses. Called on the deployer thread. */
+    public void publish() {
         roles.values().forEach(serving -> serving.servingStates(current()));
         uses.forEach(use -> use.servingStates(current()));
     }

@@ -1,12 +1,12 @@
-package io.gregor.plugins.internal.trial;
+package io.gregor.plugins.internal.judge;
 
 import io.gregor.internal.plugin.Plugins.RoleAccount;
 import io.gregor.internal.plugin.ServingBundles.KeyAccount;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.RoleServingStates;
-import io.gregor.plugins.internal.trial.TrialSample.FilterTally;
-import io.gregor.plugins.internal.trial.TrialSample.ServedKey;
-import io.gregor.plugins.internal.trial.TrialSample.Tally;
+import io.gregor.plugins.internal.judge.TrialSample.FilterTally;
+import io.gregor.plugins.internal.judge.TrialSample.ServedKey;
+import io.gregor.plugins.internal.judge.TrialSample.Tally;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.RoleServingStates;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of a plugin on trial and of the bundles that it would replace. Owned by the deployer thread. */
-final class TrialCounters {
+public final class TrialCounters {
     private final RoleServingStates servingStates;
 
-    TrialCounters(RoleServingStates servingStates) {
+    public TrialCounters(RoleServingStates servingStates) {
         this.servingStates = servingStates;
     }
 
@@ -28,7 +28,7 @@ final class TrialCounters {
      * @param others the other bundles on trial, which are excluded from the comparison
      * @param previous the bundle of the same name that serves; null if there is none
      */
-    TrialSample read(long nowMs, PluginBundle plugin, Set<Long> others, @Nullable PluginBundle previous) {
+    public TrialSample read(long nowMs, PluginBundle plugin, Set<Long> others, @Nullable PluginBundle previous) {
         long trial = plugin.bundleId();
         Map<ServedKey, Tally> own = new HashMap<>();
         Map<ServedKey, Tally> rest = new HashMap<>();

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.handover.PluginsState.Holding;
 import java.util.HashSet;
@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
  * request. It uses each plugin's own bundle context, so the framework attributes failures to that plugin. Owned by the
  * deployer thread.
  */
-final class ActivatedServices {
+public final class ActivatedServices {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.HeldServices");
 
     private final PluginCalls calls;
     private final Map<Long, Holding> byBundle;
 
-    ActivatedServices(PluginCalls calls, Map<Long, Holding> byBundle) {
+    public ActivatedServices(PluginCalls calls, Map<Long, Holding> byBundle) {
         this.byBundle = byBundle;
         this.calls = calls;
     }

@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.node.EngineThread;
 import java.time.Duration;
@@ -18,28 +18,28 @@ import org.osgi.framework.BundleException;
  */
 public final class PluginCalls {
     /** How long a plugin's code may take to start or stop. */
-    static final Duration LIMIT = Duration.ofSeconds(10);
+    public static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final Duration limit;
     private final Set<Thread> busy = ConcurrentHashMap.newKeySet();
 
-    PluginCalls(Duration limit) {
+    public PluginCalls(Duration limit) {
         this.limit = limit;
     }
 
     /** A call that did not return in time. */
-    static final class Stuck extends Exception {
+    public static final class Stuck extends Exception {
         private static final long serialVersionUID = 1;
 
         /** What to do about it. */
-        static final String ADVICE = "see where that thread is (jstack), fix the bundle and deploy it again";
+        public static final String ADVICE = "see where that thread is (jstack), fix the bundle and deploy it again";
 
         Stuck(String text) {
             super(text);
         }
 
         /** Why, on one line. */
-        String reason() {
+        public String reason() {
             return String.valueOf(getMessage());
         }
     }
@@ -51,7 +51,7 @@ public final class PluginCalls {
      * @param what describes the call in the timeout message
      * @throws Stuck if it does not return in time, or the node stops meanwhile
      */
-    <T> T call(String plugin, String what, Callable<T> code) throws Stuck, BundleException {
+    public <T> T call(String plugin, String what, Callable<T> code) throws Stuck, BundleException {
         FutureTask<T> task = new FutureTask<>(code);
         Thread thread = EngineThread.daemon("gregor-plugin-" + plugin, () -> run(task));
         busy.add(thread);

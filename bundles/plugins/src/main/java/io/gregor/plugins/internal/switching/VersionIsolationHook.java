@@ -1,4 +1,4 @@
-package io.gregor.plugins.internal.deploy;
+package io.gregor.plugins.internal.switching;
 
 import java.util.Collection;
 import java.util.Objects;

@@ -1,11 +1,11 @@
-package io.gregor.plugins.internal.trial;
+package io.gregor.plugins.internal.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.plugin.Plugins.Terms;
-import io.gregor.plugins.internal.trial.TrialSample.FilterTally;
-import io.gregor.plugins.internal.trial.TrialSample.ServedKey;
-import io.gregor.plugins.internal.trial.TrialSample.Tally;
+import io.gregor.plugins.internal.judge.TrialSample.FilterTally;
+import io.gregor.plugins.internal.judge.TrialSample.ServedKey;
+import io.gregor.plugins.internal.judge.TrialSample.Tally;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -252,9 +252,9 @@ class TrialJudgeTest {
     void knowsWhetherItWasUsedAtAll() {
         TrialJudge judge = judge(1, 2);
         evaluate(judge);
-        assertThat(judge.isUsed()).isFalse();
+        assertThat(judge.uses()).isZero();
         serve(trial, METADATA, 1, 0, 1);
         evaluate(judge);
-        assertThat(judge.isUsed()).isTrue();
+        assertThat(judge.uses()).isPositive();
     }
 }
