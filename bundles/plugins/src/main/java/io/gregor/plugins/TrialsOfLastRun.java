@@ -2,8 +2,8 @@ package io.gregor.plugins;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.plugins.internal.trial.EndedTrials;
-import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -23,10 +23,14 @@ public final class TrialsOfLastRun {
         if (deployed.state().start().areTrialsEnded().getAndSet(true)) {
             return;
         }
-        EndedTrials.in(config.journal()).forEach((subject, trial) -> {
-            Map<String, String> after = trial.previous().isEmpty() ? Map.of() : Map.of(subject, trial.previous());
+        for (JournalEntry begun : EndedTrials.in(config.journal())) {
             journal.add(
-                    "", "node", Map.of(subject, trial.journalText()), after, "applied, trial ended: the node stopped");
-        });
+                    "",
+                    "node",
+                    begun.after(),
+                    begun.before(),
+                    Journal.State.APPLIED,
+                    "applied, trial ended: the node stopped");
+        }
     }
 }

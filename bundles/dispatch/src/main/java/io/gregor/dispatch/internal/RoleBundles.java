@@ -7,6 +7,7 @@ import io.gregor.dispatch.internal.handler.HandlerBundle;
 import io.gregor.dispatch.internal.handler.HandlerBundles;
 import io.gregor.dispatch.internal.handler.HandlerRegistry;
 import io.gregor.dispatch.internal.handler.ServingStates;
+import io.gregor.dispatch.internal.metrics.DelayedApis;
 import io.gregor.dispatch.internal.metrics.StatsSlots;
 import io.gregor.dispatch.internal.request.ConnectionSource;
 import io.gregor.internal.plugin.ServingBundles;
@@ -162,8 +163,7 @@ public final class RoleBundles implements ServingBundles {
                 counts.sum(BundleCounts.REQUESTS, ofKey),
                 counts.sum(BundleCounts.FAILURES, ofKey),
                 counts.sum(BundleCounts.ERRORS, ofKey),
-                counts.sum(BundleCounts.BUSY_NS, ofKey),
-                counts.sum(BundleCounts.RESPONSE_NS, ofKey));
+                counts.sum(DelayedApis.contain(key) ? BundleCounts.BUSY_NS : BundleCounts.RESPONSE_NS, ofKey));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal;
 
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.ManualBundles;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
@@ -144,7 +145,7 @@ final class PluginListing {
             Path file,
             long sinceMs,
             String reason,
-            List<String> trial,
+            List<List<Figure>> trial,
             @Nullable Bundle bundle,
             @Nullable PluginCode code) {
         static Row of(Bundle manual) {

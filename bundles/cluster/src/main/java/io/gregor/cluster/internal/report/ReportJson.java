@@ -49,7 +49,7 @@ public final class ReportJson {
                     .put("ofSettings", entry.isOfSettings());
             entry.before().forEach(line.putObject("before")::put);
             entry.after().forEach(line.putObject("after")::put);
-            line.put("result", entry.result());
+            line.put("result", entry.result()).put("state", entry.state().name());
         }
         return Utils.utf8(journal.toString());
     }
@@ -68,6 +68,7 @@ public final class ReportJson {
                             values(line.path("after")),
                             line.path("result").asText(),
                             line.path("ofSettings").asBoolean())
+                    .withState(line.path("state").asText())
                     .withoutSecrets());
         }
         return entries;

@@ -1,6 +1,7 @@
 package io.gregor.cluster.internal.rollout;
 
 import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ record RolloutJournal(Journal journal) {
     static final String SOURCE = "rollout";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(RolloutJournal.class);
-    private static final String OPEN = "in progress";
 
     void add(String who, Status status) {
         String subject = status.rollout() + " " + status.title();
@@ -21,7 +21,21 @@ record RolloutJournal(Journal journal) {
         } else {
             LOGGER.warn("rollout {}: {}", subject, status.text());
         }
-        journal.add(who, SOURCE, Map.of(), Map.of(subject, status.open() ? OPEN : "ended"), status.text());
+        journal.add(
+                who,
+                SOURCE,
+                Map.of(),
+                Map.of(subject, status.open() ? "in progress" : "ended"),
+                state(status),
+                status.text());
+    }
+
+    /** The call that ends a rollout has only the leader's text. A refusal must not push changes out of the journal. */
+    private static State state(Status status) {
+        if (status.open()) {
+            return State.IN_PROGRESS;
+        }
+        return status.text().startsWith("refused") ? State.REFUSED : State.OTHER;
     }
 
     /** Returns the last rollout among these entries, newest first. If the node stopped during it, records its end. */
@@ -32,7 +46,7 @@ record RolloutJournal(Journal journal) {
                     && !entry.after().isEmpty()) {
                 String[] subject = entry.after().keySet().iterator().next().split(" ", 2);
                 Status last = new Status(subject[0], subject[subject.length - 1], -1, false, false, entry.result());
-                if (entry.after().containsValue(OPEN)) {
+                if (entry.state() == State.IN_PROGRESS) {
                     last = last.ended(
                             "interrupted: this node stopped, and lost what was on trial; if rollout:show has nodes that kept the change, roll it out again");
                     add("", last);

@@ -15,12 +15,6 @@ import org.apache.kafka.common.protocol.Errors;
 record Traffic(Map<String, ApiTraffic> apis) {
     static final Traffic NONE = new Traffic(Map.of());
 
-    private static final Set<String> DELAYED = Set.of(
-            ApiKeys.FETCH.name,
-            DispatchView.FOLLOWER_FETCH,
-            ApiKeys.SHARE_FETCH.name,
-            ApiKeys.JOIN_GROUP.name,
-            ApiKeys.SYNC_GROUP.name);
     private static final Set<Errors> ROUTINE = Set.of(
             Errors.NONE,
             Errors.NOT_COORDINATOR,
@@ -51,7 +45,7 @@ record Traffic(Map<String, ApiTraffic> apis) {
                                 api,
                                 error -> !ROUTINE.contains(error)
                                         && !(error.exception() instanceof InvalidMetadataException)),
-                        api.activeNs() + (DELAYED.contains(name) ? 0 : api.remoteNs()))));
+                        api.timeNs())));
         apis.remove(Short.toString(Peers.API_KEY));
         return new Traffic(apis);
     }

@@ -2,10 +2,12 @@ package io.gregor.cluster.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
 class ReportJsonTest {
@@ -17,6 +19,18 @@ class ReportJsonTest {
                 entry("plugin io.example", "1.0.0", false));
 
         assertThat(ReportJson.journal(ReportJson.ofJournal(journal))).isEqualTo(journal);
+    }
+
+    @Test
+    void sendsTheStateAndReadsItFromTheTextOnlyIfANodeOmitsIt() {
+        JournalEntry entry = entry("plugin io.example", "1.0.0", false);
+        byte[] json = ReportJson.ofJournal(List.of(entry.with(State.APPLIED, entry.result())));
+        byte[] ofOlderNode = Utils.utf8(Utils.utf8(json).replace(",\"state\":\"APPLIED\"", ""));
+
+        assertThat(ReportJson.journal(json)).extracting(JournalEntry::state).containsExactly(State.APPLIED);
+        assertThat(ReportJson.journal(ofOlderNode))
+                .extracting(JournalEntry::state)
+                .containsExactly(State.REFUSED);
     }
 
     @Test

@@ -203,11 +203,10 @@ public final class RequestStats implements CompletedRequests {
         long activeNs = distribution(RequestMetric.REQUEST_QUEUE_TIME, of).sum()
                 + distribution(RequestMetric.LOCAL_TIME, of).sum()
                 + distribution(RequestMetric.RESPONSE_QUEUE_TIME, of).sum();
-        return new DispatchView.ApiTotals(
-                requests(of),
-                results,
-                activeNs,
-                distribution(RequestMetric.REMOTE_TIME, of).sum());
+        long remoteNs = DelayedApis.contain(slots.key(of[0]))
+                ? 0
+                : distribution(RequestMetric.REMOTE_TIME, of).sum();
+        return new DispatchView.ApiTotals(requests(of), results, activeNs + remoteNs);
     }
 
     private void forSlots(int[] of, Consumer<ApiStats> reader) {

@@ -38,6 +38,7 @@ import javax.management.ObjectName;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.HeartbeatResponse;
@@ -151,6 +152,24 @@ class BundleMetricsTest {
     }
 
     @Test
+    void timeForJudgingLeavesOutTheWaitOfDelayedApis() {
+        services.add(stock, taken::add, 0, HEARTBEAT, ApiKeys.SYNC_GROUP.id);
+        serve(heartbeat());
+        serve(Frames.of(ApiKeys.SYNC_GROUP, 4, new SyncGroupRequestData()));
+        nowNs.addAndGet(5_000_000);
+        for (Request request : taken) {
+            request.respondNothing();
+            complete();
+        }
+
+        assertThat(bundles.accountsByKey())
+                .extracting(KeyAccount::apiKey, KeyAccount::timeNs)
+                .containsExactlyInAnyOrder(tuple(HEARTBEAT, 5_000_000L), tuple(ApiKeys.SYNC_GROUP.id, 0L));
+        assertThat(stats.totals().get("Heartbeat").timeNs()).isEqualTo(5_000_000);
+        assertThat(stats.totals().get("SyncGroup").timeNs()).isZero();
+    }
+
+    @Test
     void trialRequestsAreCountedForTheBundleThatServedThem() {
         services.add(stock, Request::respondNothing, 10, HEARTBEAT);
         services.add(plugin, Request::respondNothing, 0, HEARTBEAT);
@@ -188,7 +207,7 @@ class BundleMetricsTest {
                 .extracting(Account::bundleId, Account::requests, Account::failures)
                 .containsExactlyInAnyOrder(tuple(stock.id(), 1L, 0L), tuple(plugin.id(), 1L, 1L));
         assertThat(stats.totals())
-                .containsEntry("Heartbeat", new DispatchView.ApiTotals(1, Map.of(Errors.NONE, 1L), 0, 5_000_000));
+                .containsEntry("Heartbeat", new DispatchView.ApiTotals(1, Map.of(Errors.NONE, 1L), 5_000_000));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.Journal.State;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class DeployReport {
                 sinceDropMs,
                 next.reason().isEmpty() ? "" : " reason=" + next.reason());
         if (!isKnown(next)) {
-            note(next.requestedBy(), previous, next, "applied: " + next.times());
+            note(next.requestedBy(), previous, next, State.APPLIED, "applied: " + next.times());
         }
     }
 
@@ -57,7 +58,7 @@ public final class DeployReport {
     void removed(PluginBundle previous) {
         LOGGER.info(
                 "plugin removed: plugin={} file={}", previous, previous.file().getFileName());
-        note(previous.requestedBy(), previous, null, "applied");
+        note(previous.requestedBy(), previous, null, State.APPLIED, "applied");
     }
 
     /** Reports that a jar or its bundle was refused. */
@@ -68,7 +69,7 @@ public final class DeployReport {
                 broken,
                 why.reason(),
                 why.advice());
-        note(broken.requestedBy(), serving, serving, "refused: " + broken + ": " + why.reason());
+        note(broken.requestedBy(), serving, serving, State.REFUSED, "refused: " + broken + ": " + why.reason());
     }
 
     /** Reports that other users can change the deploy directory. */
@@ -76,16 +77,22 @@ public final class DeployReport {
         LOGGER.error("all plugins are refused: directory={} reason={}; {}", directory, why.reason(), why.advice());
     }
 
-    /** Writes a change into the journal. */
-    public void note(String who, @Nullable PluginBundle before, @Nullable PluginBundle after, String result) {
-        note(who, who.isEmpty() ? "deploy" : "shell", subject(before), subject(after), result);
+    private void note(
+            String who, @Nullable PluginBundle before, @Nullable PluginBundle after, State state, String result) {
+        note(who, who.isEmpty() ? "deploy" : "shell", subject(before), subject(after), state, result);
     }
 
     /** Writes a change into the journal, with the states before and after as text. */
-    public void note(String who, String source, Map<String, String> before, Map<String, String> after, String result) {
+    public void note(
+            String who,
+            String source,
+            Map<String, String> before,
+            Map<String, String> after,
+            State state,
+            String result) {
         Journal there = journal.get();
         if (there != null) {
-            there.add(who, source, before, after, result);
+            there.add(who, source, before, after, state, result);
         }
     }
 

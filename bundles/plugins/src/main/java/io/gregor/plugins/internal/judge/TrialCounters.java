@@ -34,12 +34,7 @@ public final class TrialCounters {
         Map<ServedKey, Tally> rest = new HashMap<>();
         servingStates.accountsByKey().forEach((role, accounts) -> {
             for (KeyAccount account : accounts) {
-                Tally tally = new Tally(
-                        account.requests(),
-                        account.failures(),
-                        account.errors(),
-                        account.busyNs(),
-                        account.responseNs());
+                Tally tally = new Tally(account.requests(), account.failures(), account.errors(), account.timeNs());
                 ServedKey key = new ServedKey(role, account.apiKey());
                 if (account.bundleId() == trial) {
                     own.merge(key, tally, Tally::plus);

@@ -1,17 +1,20 @@
 package io.gregor.plugins.internal.judge;
 
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Terms;
 import io.gregor.plugins.internal.judge.TrialSample.FilterTally;
 import io.gregor.plugins.internal.judge.TrialSample.ServedKey;
 import io.gregor.plugins.internal.judge.TrialSample.Tally;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Decides whether a plugin on trial exceeds its error or latency limits, over a window of at least a minute.
@@ -44,14 +47,6 @@ public final class TrialJudge {
 
     private static final double NS_PER_MS = 1e6;
     private static final double PERCENT = 100;
-
-    /** These APIs delay their responses by design, so their handler time is compared instead of their response time. */
-    private static final Set<Short> DELAYED_APIS = Set.of(
-            ApiKeys.FETCH.id,
-            ApiKeys.JOIN_GROUP.id,
-            ApiKeys.SYNC_GROUP.id,
-            ApiKeys.SHARE_FETCH.id,
-            ApiKeys.FETCH_SNAPSHOT.id);
 
     private final Terms terms;
     private final FailureRule rule;
@@ -131,10 +126,13 @@ public final class TrialJudge {
 
     private Optional<String> errors(TrialSample done) {
         Tally all = sum(done.trial());
-        double expected = expected(done, tally -> (double) tally.bad() / tally.requests(), 0);
         return all.requests() < MIN_USES
                 ? Optional.empty()
-                : over("requests with errors", all.bad(), all.requests(), expected);
+                : over("requests with errors", all.bad(), all.requests(), expectedErrors(done));
+    }
+
+    private double expectedErrors(TrialSample done) {
+        return expected(done, tally -> (double) tally.bad() / tally.requests(), 0);
     }
 
     private Optional<String> over(String what, long bad, long all, double expected) {
@@ -194,22 +192,12 @@ public final class TrialJudge {
     }
 
     private static double responseNs(TrialSample done) {
-        long ns = done.trial().entrySet().stream()
-                .mapToLong(entry -> timeNs(entry.getKey(), entry.getValue()))
-                .sum();
-        return (double) ns / Math.max(1, sum(done.trial()).requests());
+        Tally all = sum(done.trial());
+        return (double) all.timeNs() / Math.max(1, all.requests());
     }
 
     private double previousResponseNs(TrialSample done) {
-        long uses = Math.max(1, sum(done.trial()).requests());
-        double ns = 0;
-        for (Map.Entry<ServedKey, Tally> entry : done.trial().entrySet()) {
-            ServedKey key = entry.getKey();
-            ns += entry.getValue().requests()
-                    * previousValue(
-                            done, key, tally -> (double) timeNs(key, tally) / tally.requests(), UNKNOWN_RESPONSE_NS);
-        }
-        return ns / uses;
+        return expected(done, tally -> (double) tally.timeNs() / tally.requests(), UNKNOWN_RESPONSE_NS);
     }
 
     private double expected(TrialSample done, ToDoubleFunction<Tally> share, double unknown) {
@@ -240,45 +228,42 @@ public final class TrialJudge {
         return (double) tally.ns() / Math.max(1, tally.calls());
     }
 
-    private static long timeNs(ServedKey key, Tally tally) {
-        return DELAYED_APIS.contains(key.apiKey()) ? tally.busyNs() : tally.responseNs();
-    }
-
     private static Tally sum(Map<ServedKey, Tally> tallies) {
         return tallies.values().stream().reduce(Tally.NONE, Tally::plus);
     }
 
-    /** The trial's metrics since its start and the expected values, on one line. */
+    /** {@link #figures} on one line. */
     public String metrics() {
+        return Figure.line(figures());
+    }
+
+    /** The trial's metrics since its start, and the expected values. */
+    public List<Figure> figures() {
         TrialSample done = last.since(start);
         Tally all = sum(done.trial());
         long previousRequests = done.trial().keySet().stream()
                 .mapToLong(key -> done.previous().getOrDefault(key, Tally.NONE).requests())
                 .sum();
         FilterTally filters = done.trialFilters();
-        StringBuilder text = new StringBuilder();
+        List<Figure> figures = new ArrayList<>();
         if (all.requests() > 0 || filters.calls() == 0) {
-            text.append(String.format(
-                    Locale.ROOT,
-                    "requests=%d errors=%d failures=%d meanMs=%.2f formerRequests=%d expectedErrorPercent=%.2f"
-                            + " expectedMeanMs=%.2f",
-                    all.requests(),
-                    all.errors(),
-                    all.failures(),
-                    responseNs(done) / NS_PER_MS,
-                    previousRequests,
-                    expected(done, tally -> (double) tally.bad() / tally.requests(), 0) * PERCENT,
-                    previousResponseNs(done) / NS_PER_MS));
+            figures.add(Figure.of("requests", all.requests()));
+            figures.add(Figure.of("errors", all.errors()));
+            figures.add(Figure.of("failures", all.failures()));
+            figures.add(rounded("meanMs", responseNs(done) / NS_PER_MS, 2));
+            figures.add(Figure.of("formerRequests", previousRequests));
+            figures.add(rounded("expectedErrorPercent", expectedErrors(done) * PERCENT, 2));
+            figures.add(rounded("expectedMeanMs", previousResponseNs(done) / NS_PER_MS, 2));
         }
         if (filters.calls() > 0) {
-            text.append(String.format(
-                    Locale.ROOT,
-                    "%sfilterCalls=%d filterFaults=%d filterMeanMs=%.3f",
-                    text.isEmpty() ? "" : " ",
-                    filters.calls(),
-                    filters.faults(),
-                    filterNs(filters) / NS_PER_MS));
+            figures.add(Figure.of("filterCalls", filters.calls()));
+            figures.add(Figure.of("filterFaults", filters.faults()));
+            figures.add(rounded("filterMeanMs", filterNs(filters) / NS_PER_MS, 3));
         }
-        return text.toString();
+        return figures;
+    }
+
+    private static Figure rounded(String name, double value, int decimals) {
+        return Figure.of(name, BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP));
     }
 }

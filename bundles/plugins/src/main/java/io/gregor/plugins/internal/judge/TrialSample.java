@@ -25,17 +25,13 @@ public record TrialSample(
     /** An API key of a role. Immutable. */
     record ServedKey(String role, short apiKey) {}
 
-    /** The handler counters of one API key; see {@code ServingBundles.Account}. Immutable. */
-    record Tally(long requests, long failures, long errors, long busyNs, long responseNs) {
-        static final Tally NONE = new Tally(0, 0, 0, 0, 0);
+    /** The handler counters of one API key; see {@code ServingBundles.KeyAccount}. Immutable. */
+    record Tally(long requests, long failures, long errors, long timeNs) {
+        static final Tally NONE = new Tally(0, 0, 0, 0);
 
         Tally plus(Tally other) {
             return new Tally(
-                    requests + other.requests,
-                    failures + other.failures,
-                    errors + other.errors,
-                    busyNs + other.busyNs,
-                    responseNs + other.responseNs);
+                    requests + other.requests, failures + other.failures, errors + other.errors, timeNs + other.timeNs);
         }
 
         Tally minus(Tally earlier) {
@@ -43,8 +39,7 @@ public record TrialSample(
                     requests - earlier.requests,
                     failures - earlier.failures,
                     errors - earlier.errors,
-                    busyNs - earlier.busyNs,
-                    responseNs - earlier.responseNs);
+                    timeNs - earlier.timeNs);
         }
 
         /** Unsuccessful requests. A closed connection is recorded as a failure but not as an error. */

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.switching;
 import io.gregor.internal.handover.PluginsState.Mark;
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.handover.PluginsState.PluginVersion;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
@@ -30,7 +31,7 @@ public final class PluginBundle {
     private @Nullable PluginCode code;
     private boolean isFileGone;
     private boolean isOverwritten;
-    private List<String> trial = List.of();
+    private List<List<Figure>> trial = List.of();
     private StepTimes times = new StepTimes(0);
     private long deadlineNs;
     private String requestedBy = "";
@@ -291,12 +292,12 @@ public final class PluginBundle {
         requestedBy = who;
     }
 
-    /** During a trial, the lines that describe its terms and metrics. */
-    public List<String> trial() {
+    /** During a trial, its terms and metrics by line. */
+    public List<List<Figure>> trial() {
         return trial;
     }
 
-    public void trial(List<String> lines) {
+    public void trial(List<List<Figure>> lines) {
         trial = List.copyOf(lines);
     }
 

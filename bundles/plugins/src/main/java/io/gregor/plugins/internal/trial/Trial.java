@@ -1,12 +1,14 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Terms;
 import io.gregor.plugins.internal.judge.TrialJudge;
 import io.gregor.plugins.internal.switching.PluginBundle;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -129,30 +131,30 @@ final class Trial {
         return plugin.version() + " on trial (" + terms.sharePercent() + "%)";
     }
 
-    /** The lines that describe the trial's terms and metrics. */
-    List<String> lines(long nowMs) {
-        TrialJudge judging = judge;
-        String limits = String.format(
-                Locale.ROOT,
-                "share=%d%% maxErrors=%s%% maxLatency=%sx begunBy=%s",
-                terms.sharePercent(),
-                number(terms.errorPercent()),
-                number(terms.latencyFactor()),
-                who);
-        if (judging == null) {
-            return List.of(limits);
-        }
-        String time = String.format(
-                Locale.ROOT,
-                "sinceSeconds=%.0f %s",
-                (nowMs - beganMs) / MS_PER_SECOND,
-                terms.duration().isZero() || isLeftOpen
-                        ? "end=" + rules.end()
-                        : "keptAfterSeconds=" + number(terms.duration().toMillis() / MS_PER_SECOND));
-        return List.of(limits, time, judging.metrics());
+    /** The trial's share and limits. */
+    List<Figure> limits() {
+        BigDecimal errors = number(terms.errorPercent());
+        BigDecimal latency = number(terms.latencyFactor());
+        return List.of(
+                new Figure("sharePercent", terms.sharePercent(), "share=" + terms.sharePercent() + "%"),
+                new Figure("maxErrorsPercent", errors, "maxErrors=" + errors + "%"),
+                new Figure("maxLatencyFactor", latency, "maxLatency=" + latency + "x"),
+                Figure.of("begunBy", who));
     }
 
-    private static String number(double value) {
-        return value == Math.rint(value) ? String.valueOf((long) value) : String.valueOf(value);
+    /** The limits, the time and the metrics of a trial that serves, a line each. */
+    List<List<Figure>> figures(long nowMs) {
+        Figure since = Figure.of("sinceSeconds", Math.round((nowMs - beganMs) / MS_PER_SECOND));
+        Figure end = terms.duration().isZero() || isLeftOpen
+                ? Figure.of("end", rules.end())
+                : Figure.of("keptAfterSeconds", number(terms.duration().toMillis() / MS_PER_SECOND));
+        return List.of(
+                limits(), List.of(since, end), Objects.requireNonNull(judge).figures());
+    }
+
+    private static BigDecimal number(double value) {
+        return value == Math.rint(value)
+                ? BigDecimal.valueOf((long) value)
+                : BigDecimal.valueOf(value).stripTrailingZeros();
     }
 }

@@ -1,5 +1,7 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.change.Journal.State;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.jar.RefusedJarException;
@@ -35,8 +37,8 @@ final class TrialReport {
                 "plugin on trial: plugin={} instead={} {}",
                 trial.plugin(),
                 shown(previous),
-                trial.lines(0).get(0));
-        report.note(trial.who(), SHELL, without(trial, previous), with(trial, previous), "applied");
+                Figure.line(trial.limits()));
+        report.note(trial.who(), SHELL, without(trial, previous), with(trial, previous), State.ON_TRIAL, "applied");
         return new Outcome(
                 true,
                 "on trial: plugin=" + trial.plugin() + " share=" + trial.terms().sharePercent() + "% former="
@@ -56,6 +58,7 @@ final class TrialReport {
                 NODE,
                 with(trial, previous),
                 without(trial, previous),
+                State.APPLIED,
                 "applied, taken out: " + fault + "; " + metrics(trial));
     }
 
@@ -71,6 +74,7 @@ final class TrialReport {
                 source,
                 with(trial, previous),
                 Map.of(subject(trial), trial.plugin().version()),
+                State.APPLIED,
                 "applied, kept: " + metrics(trial));
         return new Outcome(
                 true, "kept: plugin=" + trial.plugin() + " instead=" + shown(previous) + " " + metrics(trial));
@@ -88,7 +92,12 @@ final class TrialReport {
     Outcome removed(Trial trial, @Nullable PluginBundle previous, String who) {
         LOGGER.info("trial ended: plugin={} now={} {}", trial.plugin(), shown(previous), metrics(trial));
         report.note(
-                who, SHELL, with(trial, previous), without(trial, previous), "applied, trial ended: " + metrics(trial));
+                who,
+                SHELL,
+                with(trial, previous),
+                without(trial, previous),
+                State.APPLIED,
+                "applied, trial ended: " + metrics(trial));
         return new Outcome(
                 true, "trial ended: plugin=" + trial.plugin() + " now=" + shown(previous) + " " + metrics(trial));
     }

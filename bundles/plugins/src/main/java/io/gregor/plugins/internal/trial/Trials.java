@@ -171,7 +171,7 @@ public final class Trials {
         trial.serves(new TrialJudge(trial.terms(), sample(trial, nowMs)), nowMs);
         bundleSwitch.serveShare(plugin, trial.terms().sharePercent());
         plugin.become(State.TRIAL, "", time.milliseconds());
-        plugin.trial(trial.lines(nowMs));
+        plugin.trial(trial.figures(nowMs));
         trial.begun().complete(report.begun(trial, previous(trial)));
     }
 
@@ -202,7 +202,7 @@ public final class Trials {
                 || Objects.requireNonNull(trial.plugin().bundle()).getState() != Bundle.ACTIVE) {
             fault = "its bundle has stopped by itself";
         }
-        trial.plugin().trial(trial.lines(nowMs));
+        trial.plugin().trial(trial.figures(nowMs));
         trial.fault(fault);
         trial.uses(judge.uses());
         if (!fault.isEmpty()) {

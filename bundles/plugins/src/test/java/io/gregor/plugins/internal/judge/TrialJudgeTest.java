@@ -18,7 +18,6 @@ class TrialJudgeTest {
     private static final long MS = 1_000_000;
     private static final ServedKey METADATA = new ServedKey("broker", (short) 3);
     private static final ServedKey PRODUCE = new ServedKey("broker", (short) 0);
-    private static final ServedKey FETCH = new ServedKey("broker", (short) 1);
 
     private final Map<ServedKey, Tally> trial = new HashMap<>();
     private final Map<ServedKey, Tally> previous = new HashMap<>();
@@ -42,7 +41,7 @@ class TrialJudgeTest {
 
     private static void serve(Map<ServedKey, Tally> who, ServedKey key, long requests, long errors, double meanMs) {
         long ns = (long) (meanMs * MS * requests);
-        who.merge(key, new Tally(requests, 0, errors, ns, ns), Tally::plus);
+        who.merge(key, new Tally(requests, 0, errors, ns), Tally::plus);
     }
 
     @Test
@@ -79,8 +78,8 @@ class TrialJudgeTest {
     @Test
     void fiveFailuresEndTheTrialRegardlessOfThePreviousHandler() {
         TrialJudge judge = judge(1, 2);
-        trial.put(METADATA, new Tally(5, 5, 0, 0, 0));
-        previous.put(METADATA, new Tally(1000, 1000, 1000, 0, 0));
+        trial.put(METADATA, new Tally(5, 5, 0, 0));
+        previous.put(METADATA, new Tally(1000, 1000, 1000, 0));
 
         assertThat(evaluate(judge))
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("failed requests are 100.00%"));
@@ -134,16 +133,6 @@ class TrialJudgeTest {
             serve(trial, PRODUCE, 1000, 0, 30);
             serve(previous, PRODUCE, 100, 0, 30);
             serve(previous, METADATA, 10_000, 0, 0.1);
-            assertThat(evaluate(judge)).isEmpty();
-        }
-    }
-
-    @Test
-    void comparesHandlerTimeForDelayedApis() {
-        TrialJudge judge = judge(1, 2);
-        for (int second = 0; second < 5; second++) {
-            trial.merge(FETCH, new Tally(100, 0, 0, 100 * MS, 100 * 500 * MS), Tally::plus);
-            previous.merge(FETCH, new Tally(100, 0, 0, 100 * MS, 100 * MS), Tally::plus);
             assertThat(evaluate(judge)).isEmpty();
         }
     }

@@ -2,9 +2,9 @@ package io.gregor.plugins.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.plugins.internal.trial.EndedTrials.Ended;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,15 +14,21 @@ class EndedTrialsTest {
     private static final Map<String, String> TRIAL = Map.of("plugin a", "1.0.0, 1.1.0 on trial (30%)");
 
     @Test
-    void aTrialThatNothingHasEndedIsOverAndThePreviousServes() {
-        assertThat(EndedTrials.in(List.of(entry(PREVIOUS, TRIAL))))
-                .isEqualTo(Map.of("plugin a", new Ended("1.0.0, 1.1.0 on trial (30%)", "1.0.0")));
+    void aTrialThatNothingHasEndedIsOver() {
+        JournalEntry ofA = entry(PREVIOUS, TRIAL);
+        JournalEntry ofNewPlugin = entry(Map.of(), Map.of("plugin b", "2.0.0 on trial (100%)"));
+
+        assertThat(EndedTrials.in(List.of(ofA, ofNewPlugin))).containsExactly(ofA, ofNewPlugin);
     }
 
     @Test
-    void oneOfANewPluginLeavesNothing() {
-        assertThat(EndedTrials.in(List.of(entry(Map.of(), Map.of("plugin b", "2.0.0 on trial (100%)")))))
-                .isEqualTo(Map.of("plugin b", new Ended("2.0.0 on trial (100%)", "")));
+    void theStateDecidesAndNotTheWording() {
+        JournalEntry begun =
+                entry(PREVIOUS, Map.of("plugin a", "1.1.0 for 30%")).with(State.ON_TRIAL, "begun");
+        JournalEntry kept = entry(TRIAL, TRIAL).with(State.APPLIED, "kept");
+
+        assertThat(EndedTrials.in(List.of(begun))).containsExactly(begun);
+        assertThat(EndedTrials.in(List.of(kept, begun))).isEmpty();
     }
 
     @Test
@@ -42,9 +48,10 @@ class EndedTrialsTest {
                 new JournalEntry(2, 0, "", "deploy", Scope.NODE, PREVIOUS, PREVIOUS, "refused: x", false);
 
         assertThat(EndedTrials.in(List.of(setting, refused, entry(PREVIOUS, TRIAL))))
-                .containsOnlyKeys("plugin a");
+                .containsExactly(entry(PREVIOUS, TRIAL));
     }
 
+    /** As release 0.1 wrote it, without a state. */
     private static JournalEntry entry(Map<String, String> before, Map<String, String> after) {
         return new JournalEntry(1, 0, "jane", "shell", Scope.NODE, before, after, "applied", false);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.BundleManifest;
@@ -59,7 +60,21 @@ class TrialsTest {
 
         trials.poll();
 
-        assertThat(trial.plugin().trial()).anyMatch(line -> line.startsWith("sinceSeconds=1 "));
+        assertThat(trial.plugin().trial().get(1)).contains(Figure.of("sinceSeconds", 1L));
+    }
+
+    @Test
+    void figuresHaveTheirStableNamesAndTheirText() throws Exception {
+        List<List<Figure>> lines = begin(trials()).plugin().trial();
+
+        assertThat(lines.stream().map(Figure::line))
+                .containsExactly(
+                        "share=100% maxErrors=1% maxLatency=2x begunBy=operator",
+                        "sinceSeconds=0 end=with its rollout",
+                        "requests=0 errors=0 failures=0 meanMs=0.00 formerRequests=0 expectedErrorPercent=0.00"
+                                + " expectedMeanMs=0.00");
+        assertThat(lines.get(0).stream().map(figure -> figure.name() + ":" + figure.value()))
+                .containsExactly("sharePercent:100", "maxErrorsPercent:1", "maxLatencyFactor:2", "begunBy:operator");
     }
 
     @Test
