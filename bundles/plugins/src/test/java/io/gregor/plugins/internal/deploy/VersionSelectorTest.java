@@ -1,0 +1,132 @@
+package io.gregor.plugins.internal.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.plugin.ServingState;
+import io.gregor.plugins.internal.FakeFramework;
+import io.gregor.plugins.internal.FakeFramework.Stub;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.Bundle;
+
+/** A jar in {@code deploy/} on its way through the switch. */
+class VersionSelectorTest {
+    private FakeFramework node;
+    private Stub stock;
+
+    @BeforeEach
+    void start(@TempDir Path home) throws IOException {
+        node = new FakeFramework(home);
+        stock = node.stock();
+    }
+
+    @Test
+    void aReadyJarIsKeptAtOnce() throws IOException {
+        Stub plugin = node.next(FakeFramework.NAME);
+
+        deploy(plugin);
+
+        assertThat(node.published)
+                .containsExactly(Map.of(plugin.id, ServingState.STAGED), Map.of(stock.id, ServingState.REPLACED));
+        assertThat(shown().state()).isEqualTo(State.LIVE);
+        assertThat(node.journal).singleElement().asString().startsWith("APPLIED applied: ");
+    }
+
+    @Test
+    void theStockBundleServesAgainWhenTheJarIsDeleted() throws IOException {
+        Stub plugin = node.next(FakeFramework.NAME);
+        Path jar = deploy(plugin);
+        node.drain();
+        assertThat(stock.state).isEqualTo(Bundle.RESOLVED);
+
+        node.deployment.gone(jar);
+
+        assertThat(stock.state).isEqualTo(Bundle.ACTIVE);
+        assertThat(node.published).last().isEqualTo(Map.of(plugin.id, ServingState.REMOVED));
+    }
+
+    @Test
+    void aReplacementServesWhenItBecomesReady() throws IOException {
+        Stub plugin = node.next(FakeFramework.NAME);
+        plugin.waitForService();
+        deploy(plugin);
+        assertThat(plugin.serving()).isEqualTo(ServingState.STAGED);
+        assertThat(shown().state()).isEqualTo(State.WAITING);
+
+        plugin.becomeReady();
+        node.deployment.poll();
+
+        assertThat(node.published).last().isEqualTo(Map.of(stock.id, ServingState.REPLACED));
+    }
+
+    @Test
+    void aReplacementThatIsNeverReadyIsRefusedButNotWhileTheNodeStarts() throws IOException {
+        node.isNodeReady = false;
+        Stub plugin = node.next(FakeFramework.NAME);
+        plugin.waitForService();
+        deploy(plugin);
+        node.time.sleep(BundleSwitch.READY_LIMIT_MS);
+        node.isNodeReady = true;
+        node.deployment.poll();
+        assertThat(shown().state()).isEqualTo(State.WAITING);
+
+        node.time.sleep(BundleSwitch.READY_LIMIT_MS);
+        node.deployment.poll();
+
+        assertRefused(plugin, "component=Handler waits for");
+    }
+
+    @Test
+    void aJarThatFailsToStartIsRefused() throws IOException {
+        Stub plugin = node.next(FakeFramework.NAME);
+        plugin.failToStart();
+
+        deploy(plugin);
+
+        assertRefused(plugin, "its activator threw");
+    }
+
+    @Test
+    void aPluginThatReplacesNothingMayWaitWithoutLimit() throws IOException {
+        Stub plugin = node.next("com.example");
+        plugin.waitForService();
+        deploy(plugin);
+
+        node.time.sleep(BundleSwitch.READY_LIMIT_MS);
+        node.deployment.poll();
+
+        assertThat(plugin.serving()).isEqualTo(ServingState.LIVE);
+        assertThat(shown().state()).isEqualTo(State.WAITING);
+        plugin.becomeReady();
+        node.deployment.poll();
+        assertThat(shown().state()).isEqualTo(State.LIVE);
+    }
+
+    private Path deploy(Stub plugin) throws IOException {
+        Path jar = node.jar(plugin);
+        node.deployment.changed(jar);
+        return jar;
+    }
+
+    private PluginBundle shown() {
+        return node.deployment.shown().get(0);
+    }
+
+    private void assertRefused(Stub plugin, String reason) {
+        assertThat(shown().state()).isEqualTo(State.BROKEN);
+        assertThat(plugin.state).isEqualTo(Bundle.UNINSTALLED);
+        assertThat(node.published).noneMatch(states -> states.containsKey(stock.id));
+        assertThat(node.journal)
+                .singleElement()
+                .asString()
+                .startsWith("REFUSED refused: ")
+                .contains(reason);
+    }
+}
