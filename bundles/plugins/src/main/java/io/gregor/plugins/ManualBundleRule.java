@@ -5,7 +5,7 @@ import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.plugins.internal.deploy.LastingServices;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -55,9 +55,9 @@ public final class ManualBundleRule implements ManualBundles {
         Path jar = Path.of(URI.create(location));
         try {
             intake.take(jar)
-                    .orElseThrow(() -> new RefusedJarException("it is no complete jar", "copy it again"))
+                    .orElseThrow(() -> new RefusedChangeException("it is no complete jar", "copy it again"))
                     .delete();
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             throw new IllegalArgumentException("jar=" + jar + " is refused: " + why.line(), why);
         } catch (IOException fault) {
             throw new IllegalArgumentException("jar=" + jar + " cannot be read: " + fault, fault);

@@ -20,7 +20,7 @@ import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.DeployFiles;
 import io.gregor.plugins.internal.Deployer;
 import io.gregor.plugins.internal.deploy.LastingServices;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.update.HandStops;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +112,7 @@ public final class PluginDeployer implements Deployer.Host {
     private void offerUpdates() {
         try {
             lasting.offer(Updates.class, deployer.updates(lasting.context()), Map.of());
-        } catch (RefusedJarException notADistribution) {
+        } catch (RefusedChangeException notADistribution) {
             LOGGER.info("the node cannot be updated: {}", notADistribution.reason());
         } catch (IOException fault) {
             LOGGER.warn("the node cannot be updated: {}; check the permissions of updates/", fault.toString());

@@ -14,7 +14,7 @@ import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.RoleServingStates;
 import io.gregor.plugins.internal.trial.PluginRollouts;
@@ -184,7 +184,7 @@ public final class Deployer implements Plugins {
     }
 
     /** Creates the service that updates the distribution on the deployer thread. */
-    public Updates updates(BundleContext context) throws RefusedJarException, IOException {
+    public Updates updates(BundleContext context) throws RefusedChangeException, IOException {
         return new Updater(context, deployment, trials, thread, host::isNodeReady);
     }
 

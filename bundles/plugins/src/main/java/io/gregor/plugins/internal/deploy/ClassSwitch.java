@@ -7,7 +7,7 @@ import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.SecretValues;
 import io.gregor.internal.plugin.PluginClassUser;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.named.BundleClassLoader;
 import io.gregor.plugins.internal.named.ConfiguredClass;
 import io.gregor.plugins.internal.named.LoadFailure;
@@ -72,10 +72,10 @@ public final class ClassSwitch {
      * Creates the new instances. The caller commits or undoes the result.
      *
      * @param all the code of all plugins as it is after the switch, in the order of the search
-     * @throws RefusedJarException if a class is missing in the new version, or cannot be used
+     * @throws RefusedChangeException if a class is missing in the new version, or cannot be used
      */
     PreparedChange prepare(PluginBundle next, @Nullable PluginBundle previous, List<PluginCode> all)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         ClassLoader loader = new BundleClassLoader(() -> all);
         List<ConfiguredClass> inUse = previous == null ? List.of() : classesOf(previous.code());
         if (previous != null && !previous.isFileGone()) {
@@ -86,21 +86,21 @@ public final class ClassSwitch {
         return PreparedChanges.inOrder(List.of(instances, PreparedChange.of(() -> warnOfRest(inUse))));
     }
 
-    private static void checkLoadable(List<ConfiguredClass> classes, ClassLoader loader) throws RefusedJarException {
+    private static void checkLoadable(List<ConfiguredClass> classes, ClassLoader loader) throws RefusedChangeException {
         for (ConfiguredClass named : classes) {
             try {
                 Class.forName(named.className(), false, loader);
             } catch (ClassNotFoundException missing) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "it lacks a class that the configuration names: " + named,
                         "deploy a version that has it, or change the setting first");
             } catch (LinkageError fault) {
-                throw new RefusedJarException(named + " cannot be loaded", LoadFailure.reason(fault));
+                throw new RefusedChangeException(named + " cannot be loaded", LoadFailure.reason(fault));
             }
         }
     }
 
-    private PreparedChange instantiate(String plugin, ClassLoader loader) throws RefusedJarException {
+    private PreparedChange instantiate(String plugin, ClassLoader loader) throws RefusedChangeException {
         CompletableFuture<PreparedChange> result = new CompletableFuture<>();
         try {
             return calls.call(plugin, "the configuration of its classes", () -> {
@@ -113,10 +113,10 @@ public final class ClassSwitch {
         } catch (PluginCalls.Stuck stuck) {
             calls.interrupt();
             var unused = result.thenAccept(PreparedChange::undo);
-            throw new RefusedJarException(stuck.reason(), PluginCalls.Stuck.ADVICE);
+            throw new RefusedChangeException(stuck.reason(), PluginCalls.Stuck.ADVICE);
         } catch (BundleException | RuntimeException fault) {
             String reason = Objects.requireNonNullElse(fault.getMessage(), fault.toString());
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     SecretValues.of(values(), key -> false).hiddenIn(reason).replaceAll("\\s+", " "),
                     "correct that and deploy it again");
         }

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.Journal.State;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -62,7 +62,7 @@ public final class DeployReport {
     }
 
     /** Reports that a jar or its bundle was refused. */
-    void refused(PluginBundle broken, RefusedJarException why, @Nullable PluginBundle serving) {
+    void refused(PluginBundle broken, RefusedChangeException why, @Nullable PluginBundle serving) {
         LOGGER.error(
                 "plugin refused: file={} plugin={} reason={}; {}",
                 broken.file().getFileName(),
@@ -73,7 +73,7 @@ public final class DeployReport {
     }
 
     /** Reports that other users can change the deploy directory. */
-    void unsafe(Path directory, RefusedJarException why) {
+    void unsafe(Path directory, RefusedChangeException why) {
         LOGGER.error("all plugins are refused: directory={} reason={}; {}", directory, why.reason(), why.advice());
     }
 

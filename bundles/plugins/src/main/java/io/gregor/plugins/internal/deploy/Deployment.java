@@ -6,7 +6,7 @@ import io.gregor.internal.handover.PluginsState.Snapshot;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import io.gregor.plugins.internal.switching.StepTimes;
@@ -111,23 +111,24 @@ public final class Deployment {
             StepTimes times = new StepTimes(beganNs);
             times.done("check", parts.time().nanoseconds());
             take(file, taken.get(), times);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             refuse(file, why);
         } catch (IOException fault) {
             if (Files.exists(file)) {
                 refuse(
                         file,
-                        new RefusedJarException("it cannot be read: " + fault, "give the node's user read access"));
+                        new RefusedChangeException("it cannot be read: " + fault, "give the node's user read access"));
             }
         }
     }
 
-    private void take(Path file, JarIntake.CheckedJar taken, StepTimes times) throws RefusedJarException, IOException {
+    private void take(Path file, JarIntake.CheckedJar taken, StepTimes times)
+            throws RefusedChangeException, IOException {
         String name = taken.manifest().symbolicName();
         PluginVersions all;
         try {
             all = versionsOf(name);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             taken.delete();
             throw why;
         }
@@ -167,18 +168,18 @@ public final class Deployment {
         try {
             parts.installer().install(plugin, taken);
             plugin.times().done("install", parts.time().nanoseconds());
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             selector.broken(all, plugin, why);
         }
     }
 
     /** Refuses the name of a bundle of the distribution that cannot be replaced while the node runs. */
-    public void checkReplaceable(String name) throws RefusedJarException {
+    public void checkReplaceable(String name) throws RefusedChangeException {
         versionsOf(name);
     }
 
     /** Returns the versions of a name, and creates the entry if necessary. {@link #poll} discards empty entries. */
-    private PluginVersions versionsOf(String name) throws RefusedJarException {
+    private PluginVersions versionsOf(String name) throws RefusedChangeException {
         PluginVersions known = byName.get(name);
         if (known == null) {
             Optional<Bundle> own = stock.find(name);
@@ -200,7 +201,7 @@ public final class Deployment {
         }
     }
 
-    private void refuse(Path file, RefusedJarException why) {
+    private void refuse(Path file, RefusedChangeException why) {
         byName.values().forEach(all -> all.overwrite(file));
         PluginBundle broken =
                 PluginBundle.refused(file, why.line(), parts.time().milliseconds());
@@ -213,9 +214,9 @@ public final class Deployment {
      * Makes a plugin on trial the live version of its name, and copies its jar into {@code deploy/} for the next start.
      *
      * @param content the checked copy of its jar
-     * @throws RefusedJarException if the jar cannot be put into {@code deploy/}; the trial then continues
+     * @throws RefusedChangeException if the jar cannot be put into {@code deploy/}; the trial then continues
      */
-    public void keep(PluginBundle onTrial, Path content) throws RefusedJarException, IOException {
+    public void keep(PluginBundle onTrial, Path content) throws RefusedChangeException, IOException {
         Path file = placeOf(onTrial.name(), onTrial.file());
         PluginVersions all = versionsOf(onTrial.name());
         PreparedChange classes = selector.prepareClasses(all, onTrial);
@@ -233,12 +234,12 @@ public final class Deployment {
     }
 
     /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
-    public Path placeOf(String name, Path jar) throws RefusedJarException, IOException {
+    public Path placeOf(String name, Path jar) throws RefusedChangeException, IOException {
         parts.intake().checkDirectory(Files.createDirectories(directory));
         Path file = directory.resolve(jar.getFileName());
         for (PluginVersions others : byName.values()) {
             if (!others.name().equals(name) && !others.of(file).isEmpty()) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "another plugin has the same file name in deploy/: file=" + file.getFileName() + " plugin="
                                 + others.name(),
                         "give the jar another name and try it again");
@@ -254,13 +255,13 @@ public final class Deployment {
     }
 
     /** The distribution's bundle with a name that plugins can replace, whether or not it serves. */
-    public PluginBundle stock(String name) throws RefusedJarException {
+    public PluginBundle stock(String name) throws RefusedChangeException {
         return versionsOf(name).stock().orElseThrow(Deployment::uninstalled);
     }
 
     /** Why a bundle of the distribution that is not installed cannot be updated. */
-    public static RefusedJarException uninstalled() {
-        return new RefusedJarException("it has been uninstalled", "restart the node first");
+    public static RefusedChangeException uninstalled() {
+        return new RefusedChangeException("it has been uninstalled", "restart the node first");
     }
 
     /** Makes this bundle the {@link #stock} of its name. The caller switches to it and drains the previous one. */
@@ -298,7 +299,7 @@ public final class Deployment {
             if (Files.exists(directory)) {
                 parts.intake().checkDirectory(directory);
             }
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             parts.report().unsafe(directory, why);
         } catch (IOException fault) {
             LOGGER.warn("directory cannot be checked: directory={} reason={}", directory, fault.toString());
@@ -325,7 +326,7 @@ public final class Deployment {
 
     private void recheckRefusedJars() {
         refused.changed().forEach(this::changed);
-        RefusedJarException incomplete = new RefusedJarException(
+        RefusedChangeException incomplete = new RefusedChangeException(
                 "it is incomplete: its directory or one of its entries cannot be read",
                 "copy it again under a temporary name, then rename it");
         refused.expireIncomplete(parts.time().hiResClockMs()).forEach(file -> refuse(file, incomplete));

@@ -4,7 +4,7 @@ import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.BundleReadiness;
 import io.gregor.plugins.internal.switching.BundleSwitch;
 import io.gregor.plugins.internal.switching.PluginBundle;
@@ -105,13 +105,13 @@ final class VersionSelector {
         try {
             JarIntake.CheckedJar taken = parts.intake()
                     .take(plugin.file())
-                    .orElseThrow(() -> new RefusedJarException("it has become incomplete", "copy it there again"));
+                    .orElseThrow(() -> new RefusedChangeException("it has become incomplete", "copy it there again"));
             parts.installer().install(plugin, taken);
             return true;
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             broken(all, plugin, why);
         } catch (IOException gone) {
-            broken(all, plugin, new RefusedJarException("it cannot be read: " + gone, "copy it there again"));
+            broken(all, plugin, new RefusedChangeException("it cannot be read: " + gone, "copy it there again"));
         }
         return false;
     }
@@ -137,7 +137,7 @@ final class VersionSelector {
         }
         try {
             bundleSwitch.stage(wanted);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             refuse(all, wanted, why);
             return;
         }
@@ -159,17 +159,17 @@ final class VersionSelector {
             } else {
                 candidate.become(State.WAITING, readiness.line(), time.milliseconds());
             }
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             refuse(all, candidate, why);
         }
     }
 
-    private void refuse(PluginVersions all, PluginBundle candidate, RefusedJarException why) {
+    private void refuse(PluginVersions all, PluginBundle candidate, RefusedChangeException why) {
         broken(all, candidate, why);
         reconcile(all);
     }
 
-    private void switchTo(PluginVersions all, PluginBundle next, String notReady) throws RefusedJarException {
+    private void switchTo(PluginVersions all, PluginBundle next, String notReady) throws RefusedChangeException {
         PluginBundle previous = all.serving();
         var unused = prepareClasses(all, next).commit();
         next.times().done("ready", time.nanoseconds());
@@ -192,7 +192,7 @@ final class VersionSelector {
     }
 
     /** Instantiates the classes that the configuration takes from a version that is about to serve. */
-    PreparedChange prepareClasses(PluginVersions all, PluginBundle next) throws RefusedJarException {
+    PreparedChange prepareClasses(PluginVersions all, PluginBundle next) throws RefusedChangeException {
         return parts.classSwitch().prepare(next, all.serving(), codeWith.apply(next));
     }
 
@@ -216,8 +216,8 @@ final class VersionSelector {
     }
 
     /** Marks a version as broken and uninstalls it. The serving version continues. */
-    void broken(PluginVersions all, PluginBundle plugin, RefusedJarException refusal) {
-        RefusedJarException why = all.serving() == null ? refusal : HeldResources.explain(refusal);
+    void broken(PluginVersions all, PluginBundle plugin, RefusedChangeException refusal) {
+        RefusedChangeException why = all.serving() == null ? refusal : HeldResources.explain(refusal);
         if (all.candidate() == plugin) {
             all.candidate(null);
         }

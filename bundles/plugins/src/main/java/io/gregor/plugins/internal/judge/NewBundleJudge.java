@@ -4,7 +4,7 @@ import io.gregor.internal.plugin.Plugins.RoleAccount;
 import io.gregor.internal.plugin.ServingBundles.Account;
 import io.gregor.internal.plugin.ServingBundles.KeyAccount;
 import io.gregor.internal.request.ForceCompletable;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.RoleServingStates;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
 
     /** A step of the watch, which can end it. The pause between two looks does so if the node stops. */
     public interface Step {
-        void run() throws RefusedJarException;
+        void run() throws RefusedChangeException;
     }
 
     /** A new version whose previous one still runs. */
@@ -50,7 +50,7 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
     }
 
     /** Watches the requests that the handlers of these bundles serve. */
-    public void watchHandlers(List<? extends Watched> all, Duration duration) throws RefusedJarException {
+    public void watchHandlers(List<? extends Watched> all, Duration duration) throws RefusedChangeException {
         watch(duration, () -> {
             for (Watched one : all) {
                 checkHandlers(one.next(), false);
@@ -76,7 +76,8 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
      *
      * @param inFlight returns a new, mutable identity set of the node's requests in flight
      */
-    public void watchRequests(Supplier<Set<ForceCompletable>> inFlight, Duration duration) throws RefusedJarException {
+    public void watchRequests(Supplier<Set<ForceCompletable>> inFlight, Duration duration)
+            throws RefusedChangeException {
         long requestsBefore = ofNode(KeyAccount::requests);
         long failuresBefore = ofNode(KeyAccount::failures);
         watch(duration, () -> {
@@ -98,7 +99,7 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
                         + left.iterator().next());
     }
 
-    private void watch(Duration duration, Step look) throws RefusedJarException {
+    private void watch(Duration duration, Step look) throws RefusedChangeException {
         long endMs = time.hiResClockMs() + duration.toMillis();
         do {
             pause.run();
@@ -107,12 +108,12 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
     }
 
     private void awaitAnswers(LongSupplier unanswered, Runnable complete, long limitMs, UnaryOperator<String> reason)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         long beganMs = time.hiResClockMs();
         for (long left = unanswered.getAsLong(); left > 0; left = unanswered.getAsLong()) {
             long waitedMs = time.hiResClockMs() - beganMs;
             if (waitedMs >= limitMs) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         reason.apply("unanswered=" + left + " waitedMs=" + waitedMs), IF_UNANSWERED);
             }
             if (waitedMs >= PATIENCE_MS) {
@@ -122,7 +123,7 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
         }
     }
 
-    private void checkHandlers(PluginBundle one, boolean isEnd) throws RefusedJarException {
+    private void checkHandlers(PluginBundle one, boolean isEnd) throws RefusedChangeException {
         List<Account> accounts = states.accounts(one.bundleId()).stream()
                 .map(RoleAccount::account)
                 .toList();
@@ -140,7 +141,7 @@ public record NewBundleJudge(RoleServingStates states, FailureRule rule, Time ti
                 .sum();
     }
 
-    private static RefusedJarException failing(String what, long failures, long requests) {
-        return new RefusedJarException(what + " fail: failures=" + failures + " requests=" + requests, ADVICE);
+    private static RefusedChangeException failing(String what, long failures, long requests) {
+        return new RefusedChangeException(what + " fail: failures=" + failures + " requests=" + requests, ADVICE);
     }
 }

@@ -9,7 +9,7 @@ import io.gregor.plugins.internal.code.BundleWeaving;
 import io.gregor.plugins.internal.deploy.LastingServices;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PlainManifest;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +54,7 @@ public final class BundleInstaller {
     }
 
     /** Installs the jar or folder as a new bundle, next to any other version, and takes over the copy. */
-    public void install(PluginBundle plugin, JarIntake.CheckedJar taken) throws RefusedJarException, IOException {
+    public void install(PluginBundle plugin, JarIntake.CheckedJar taken) throws RefusedChangeException, IOException {
         registerIsolationHook();
         try {
             if (taken.manifest().isPlain()) {
@@ -71,14 +71,14 @@ public final class BundleInstaller {
         }
     }
 
-    private Bundle install(PluginBundle plugin, InputStream jar) throws RefusedJarException, IOException {
+    private Bundle install(PluginBundle plugin, InputStream jar) throws RefusedChangeException, IOException {
         try (InputStream content = jar) {
             Bundle made = context.installBundle(
                     LOCATION + plugin.file().getFileName() + "#" + count.incrementAndGet(), content);
             made.adapt(BundleStartLevel.class).setStartLevel(START_LEVEL);
             return made;
         } catch (BundleException fault) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it cannot be installed: " + RootCause.line(fault), "fix its manifest and rebuild it");
         }
     }
@@ -95,7 +95,7 @@ public final class BundleInstaller {
     }
 
     /** Starts the bundle transiently: the framework does not remember it across restarts. */
-    public void start(PluginBundle plugin) throws RefusedJarException {
+    public void start(PluginBundle plugin) throws RefusedChangeException {
         Bundle bundle = Objects.requireNonNull(plugin.bundle());
         try {
             calls.call(plugin.name(), "its start", () -> {
@@ -105,17 +105,17 @@ public final class BundleInstaller {
         } catch (BundleException fault) {
             throw reason(bundle, fault);
         } catch (PluginCalls.Stuck stuck) {
-            throw new RefusedJarException(stuck.reason(), PluginCalls.Stuck.ADVICE);
+            throw new RefusedChangeException(stuck.reason(), PluginCalls.Stuck.ADVICE);
         }
     }
 
-    private RefusedJarException reason(Bundle bundle, BundleException fault) {
+    private RefusedChangeException reason(Bundle bundle, BundleException fault) {
         String text = RootCause.line(fault);
         return switch (fault.getType()) {
             case BundleException.RESOLVE_ERROR -> diagnosis.reason(bundle, text);
             case BundleException.ACTIVATOR_ERROR ->
-                new RefusedJarException("its activator threw: " + text, "fix the bundle and deploy it again");
-            default -> new RefusedJarException("it does not start: " + text, "fix the bundle and deploy it again");
+                new RefusedChangeException("its activator threw: " + text, "fix the bundle and deploy it again");
+            default -> new RefusedChangeException("it does not start: " + text, "fix the bundle and deploy it again");
         };
     }
 

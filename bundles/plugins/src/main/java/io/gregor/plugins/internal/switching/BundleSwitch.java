@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.plugin.ServingState;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -62,14 +62,14 @@ public final class BundleSwitch {
     }
 
     /** Starts an installed bundle, whose services get no requests yet. It may still be draining from earlier service. */
-    public void stage(PluginBundle next) throws RefusedJarException {
+    public void stage(PluginBundle next) throws RefusedChangeException {
         states.update(Map.of(next.bundleId(), ServingState.STAGED));
         drainer.cancel(next);
         start(next);
     }
 
     /** Starts a bundle without staging it, for one whose other version has stopped. */
-    public void start(PluginBundle next) throws RefusedJarException {
+    public void start(PluginBundle next) throws RefusedChangeException {
         next.deadlineNs(0);
         installer.start(next);
     }
@@ -84,12 +84,13 @@ public final class BundleSwitch {
      * Returns whether a started bundle is ready or waits. The caller repeats this while it waits.
      *
      * @param isTimed whether {@link #READY_LIMIT_MS} begins to run now, if it does not run yet
-     * @throws RefusedJarException if it will never be ready, or has waited too long
+     * @throws RefusedChangeException if it will never be ready, or has waited too long
      */
-    public BundleReadiness check(PluginBundle next, Set<String> excused, boolean isTimed) throws RefusedJarException {
+    public BundleReadiness check(PluginBundle next, Set<String> excused, boolean isTimed)
+            throws RefusedChangeException {
         BundleReadiness readiness = readinessCheck.check(Objects.requireNonNull(next.bundle()), excused);
         if (readiness.kind() == BundleReadiness.Kind.FAILED || (!readiness.isReady() && isTooLate(next, isTimed))) {
-            throw new RefusedJarException(readiness.reason(), readiness.advice());
+            throw new RefusedChangeException(readiness.reason(), readiness.advice());
         }
         return readiness;
     }

@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.switching;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -32,10 +32,10 @@ final class MissingImport {
      *
      * @param here the versions in which this node exports the package; may be empty
      */
-    static RefusedJarException refuse(String filter, List<String> here) {
+    static RefusedChangeException refuse(String filter, List<String> here) {
         String name = name(filter);
         if (here.isEmpty()) {
-            return new RefusedJarException(
+            return new RefusedChangeException(
                     "package missing: it needs " + name + ", which no bundle here exports",
                     "put its classes into the jar (bnd: -includepackage or -includeresource), or deploy the bundle that exports it;"
                             + " a plugin for Kafka goes into a folder in deploy/, with its libraries",
@@ -44,7 +44,7 @@ final class MissingImport {
         List<String> ascending = here.stream()
                 .sorted(Comparator.comparing(Version::parseVersion))
                 .toList();
-        return new RefusedJarException(
+        return new RefusedChangeException(
                 "wrong version: it is built for " + name + " " + versions(filter) + ", this node has "
                         + String.join(" and ", ascending),
                 "build it against " + name + " " + ascending.get(ascending.size() - 1),

@@ -7,7 +7,7 @@ import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -196,7 +196,7 @@ public final class PluginBundle {
     }
 
     /** Marks it as broken. */
-    public void broken(RefusedJarException why, long nowMs) {
+    public void broken(RefusedChangeException why, long nowMs) {
         become(State.BROKEN, why.line(), nowMs);
         missingPackage = why.missingPackage();
     }

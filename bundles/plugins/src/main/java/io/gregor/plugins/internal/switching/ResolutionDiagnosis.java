@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.switching;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
@@ -21,17 +21,17 @@ final class ResolutionDiagnosis {
     }
 
     /** Describes the first mandatory requirement that no installed bundle satisfies. */
-    RefusedJarException reason(Bundle bundle, String fromFramework) {
+    RefusedChangeException reason(Bundle bundle, String fromFramework) {
         BundleRevision revision = bundle.adapt(BundleRevision.class);
         if (revision == null) {
-            return new RefusedJarException("it does not resolve: " + fromFramework, "rebuild it");
+            return new RefusedChangeException("it does not resolve: " + fromFramework, "rebuild it");
         }
         for (BundleRequirement need : revision.getDeclaredRequirements(null)) {
             if (isMandatory(need) && offers(need.getNamespace()).noneMatch(need::matches)) {
                 return missing(need);
             }
         }
-        return new RefusedJarException(
+        return new RefusedChangeException(
                 "it does not resolve: " + fromFramework,
                 "its packages cannot be used together: build it against the versions that this node has");
     }
@@ -50,24 +50,24 @@ final class ResolutionDiagnosis {
                 .flatMap(revision -> revision.getDeclaredCapabilities(namespace).stream());
     }
 
-    private RefusedJarException missing(BundleRequirement need) {
+    private RefusedChangeException missing(BundleRequirement need) {
         String filter = String.valueOf(need.getDirectives().get(Constants.FILTER_DIRECTIVE));
         return switch (need.getNamespace()) {
             case PackageNamespace.PACKAGE_NAMESPACE -> missingPackage(filter);
             case ExecutionEnvironmentNamespace.EXECUTION_ENVIRONMENT_NAMESPACE ->
-                new RefusedJarException(
+                new RefusedChangeException(
                         "it is built for another Java: needs=" + filter + " here="
                                 + Runtime.version().feature(),
                         "build it with --release " + Runtime.version().feature()
                                 + " or lower, or run the node on that Java");
             default ->
-                new RefusedJarException(
+                new RefusedChangeException(
                         "it needs what no bundle here offers: namespace=" + need.getNamespace() + " filter=" + filter,
                         "deploy the bundle that offers it first, or build without it");
         };
     }
 
-    private RefusedJarException missingPackage(String filter) {
+    private RefusedChangeException missingPackage(String filter) {
         String name = MissingImport.name(filter);
         List<String> here = offers(PackageNamespace.PACKAGE_NAMESPACE)
                 .filter(offer -> name.equals(offer.getAttributes().get(PackageNamespace.PACKAGE_NAMESPACE)))

@@ -10,7 +10,7 @@ import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class PluginRollouts implements RolloutKind {
     private final Path copies;
 
     private interface Step<T> {
-        T run() throws RefusedJarException, IOException;
+        T run() throws RefusedChangeException, IOException;
     }
 
     /** Keeps received jars below {@code copies}. */
@@ -68,32 +68,32 @@ public final class PluginRollouts implements RolloutKind {
         return onDeployer(() -> typed.startsWith("/") ? readJar(Path.of(typed).normalize()) : readLive(typed));
     }
 
-    private Change readLive(String name) throws RefusedJarException, IOException {
+    private Change readLive(String name) throws RefusedChangeException, IOException {
         PluginBundle live = deployment.shown().stream()
                 .filter(one -> one.state() == Plugins.State.LIVE)
                 .filter(one -> one.name().equals(name) || one.file().endsWith(name))
                 .findFirst()
-                .orElseThrow(() -> new RefusedJarException(
+                .orElseThrow(() -> new RefusedChangeException(
                         "no live plugin: name=" + name, "give a name from plugin:list, or the absolute path of a jar"));
         Change change = readJar(live.file());
         if (!change.title().equals(live.name() + " " + live.version())) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "file=" + live.file() + " no longer holds the live version " + live.version(),
                     "give the absolute path of a jar");
         }
         return change;
     }
 
-    private Change readJar(Path jar) throws RefusedJarException, IOException {
+    private Change readJar(Path jar) throws RefusedChangeException, IOException {
         if (Files.isDirectory(jar)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "a folder cannot be rolled out: file=" + jar, "copy it into deploy/ of each node");
         }
         if (!Files.isRegularFile(jar)) {
-            throw new RefusedJarException("no jar: file=" + jar, "give its path on the machine of this node");
+            throw new RefusedChangeException("no jar: file=" + jar, "give its path on the machine of this node");
         }
         if (Files.size(jar) > MAX_JAR_BYTES) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "jar too large: sizeBytes=" + Files.size(jar) + " limitBytes=" + MAX_JAR_BYTES,
                     "copy it into deploy/ of each node");
         }
@@ -122,25 +122,25 @@ public final class PluginRollouts implements RolloutKind {
                 Path jar = Files.write(directory.resolve(file), content);
                 Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString("rw-------"));
                 return new ReceivedJar(directory, jar, terms);
-            } catch (RefusedJarException | IOException refused) {
+            } catch (RefusedChangeException | IOException refused) {
                 Utils.delete(directory.toFile());
                 throw refused;
             }
         });
     }
 
-    private JarIntake.CheckedJar take(Path jar) throws RefusedJarException, IOException {
+    private JarIntake.CheckedJar take(Path jar) throws RefusedChangeException, IOException {
         return deployment
                 .parts()
                 .intake()
                 .take(jar)
-                .orElseThrow(() -> new RefusedJarException(
+                .orElseThrow(() -> new RefusedChangeException(
                         "file=" + jar.getFileName() + " is not a complete jar", "copy it again"));
     }
 
     private <T> T onDeployer(Step<T> step) {
         return onDeployer(step, () -> {
-            throw new RefusedJarException("the jar is not handled", DeployerQueue.STOPPED);
+            throw new RefusedChangeException("the jar is not handled", DeployerQueue.STOPPED);
         });
     }
 
@@ -153,7 +153,7 @@ public final class PluginRollouts implements RolloutKind {
     private static <T> void complete(CompletableFuture<T> result, Step<T> step) {
         try {
             result.complete(step.run());
-        } catch (RefusedJarException | IOException | RuntimeException fault) {
+        } catch (RefusedChangeException | IOException | RuntimeException fault) {
             result.completeExceptionally(fault);
         }
     }
@@ -163,7 +163,7 @@ public final class PluginRollouts implements RolloutKind {
             return result.copy().orTimeout(STEP_LIMIT_S, TimeUnit.SECONDS).join();
         } catch (CompletionException failed) {
             throw new IllegalArgumentException(
-                    failed.getCause() instanceof RefusedJarException why
+                    failed.getCause() instanceof RefusedChangeException why
                             ? why.line()
                             : "the jar cannot be handled: " + failed.getCause(),
                     failed);
@@ -180,7 +180,7 @@ public final class PluginRollouts implements RolloutKind {
         private volatile @Nullable Trial trial;
         private boolean hasOwnUses = true;
 
-        ReceivedJar(Path directory, Path jar, RolloutTerms terms) throws RefusedJarException, IOException {
+        ReceivedJar(Path directory, Path jar, RolloutTerms terms) throws RefusedChangeException, IOException {
             this.directory = directory;
             this.jar = jar;
             this.terms = terms;
@@ -251,7 +251,7 @@ public final class PluginRollouts implements RolloutKind {
             if (begun != null) {
                 onDeployer(() -> {
                     if (!trials.has(begun)) {
-                        throw new RefusedJarException(begun.fault(), "its trial has ended");
+                        throw new RefusedChangeException(begun.fault(), "its trial has ended");
                     }
                     return trials.keepNow(begun, terms.who());
                 });

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.trial;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import java.util.List;
 import java.util.Optional;
@@ -21,21 +21,21 @@ final class TrialEligibility {
      *
      * @param own the services of the bundle
      * @param others the services of all bundles of other names
-     * @throws RefusedJarException if it cannot be tried
+     * @throws RefusedChangeException if it cannot be tried
      */
-    static void check(List<OfferedService> own, List<OfferedService> others) throws RefusedJarException {
+    static void check(List<OfferedService> own, List<OfferedService> others) throws RefusedChangeException {
         for (OfferedService service : own) {
             Optional<String> global = service.types().stream()
                     .filter(TrialEligibility::appliesAtOnce)
                     .findFirst();
             if (global.isPresent()) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "its service " + global.get() + " cannot be tried: it would apply to all connections at once",
                         "put it into a bundle of its own");
             }
         }
         if (own.stream().noneMatch(one -> one.isA(RequestHandler.class) || one.isA(RequestFilter.class))) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it has neither a handler nor a filter: nothing of it can be tried on a share of the connections",
                     "copy it into deploy/");
         }
@@ -48,7 +48,7 @@ final class TrialEligibility {
      * @param previous the services of its live version, which stay registered during the trial
      */
     static void checkRollout(List<OfferedService> own, List<OfferedService> previous, List<OfferedService> others)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         checkRankings(own, others);
         for (OfferedService old : previous) {
             for (String type : old.types()) {
@@ -58,7 +58,7 @@ final class TrialEligibility {
                         .max()
                         .orElse(old.ranking());
                 if (appliesAtOnce(type) && ranking < old.ranking()) {
-                    throw new RefusedJarException(
+                    throw new RefusedChangeException(
                             "its service " + type + " cannot be tried: service.ranking=" + ranking
                                     + " is below that of the live version, " + old.ranking(),
                             "give it the same service.ranking, or copy it into deploy/ on each node");
@@ -72,7 +72,7 @@ final class TrialEligibility {
     }
 
     private static void checkRankings(List<OfferedService> own, List<OfferedService> others)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         for (OfferedService service : own) {
             if (service.isA(RequestHandler.class)) {
                 checkRanking(service, others);
@@ -81,12 +81,13 @@ final class TrialEligibility {
     }
 
     /** During a trial a handler takes precedence over all others. Afterwards it needs the highest ranking. */
-    private static void checkRanking(OfferedService handler, List<OfferedService> others) throws RefusedJarException {
+    private static void checkRanking(OfferedService handler, List<OfferedService> others)
+            throws RefusedChangeException {
         for (OfferedService other : others) {
             String key =
                     other.isA(RequestHandler.class) ? handler.sharedKey(other).orElse("") : "";
             if (!key.isEmpty() && other.ranking() >= handler.ranking()) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "after the trial it would not serve api.key=" + key + ": service.ranking=" + handler.ranking()
                                 + " is not above that of " + other.bundle() + ", " + other.ranking(),
                         "give its handler a higher service.ranking");

@@ -4,7 +4,7 @@ import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.plugins.internal.deploy.DeployReport;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.TrialJudge;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class TrialReport {
     }
 
     /** Reports that a jar cannot be put on trial, to the shell user only. */
-    Outcome refused(Path jar, RefusedJarException why) {
+    Outcome refused(Path jar, RefusedChangeException why) {
         return new Outcome(false, "not tried, nothing has changed: file=" + jar.getFileName() + ": " + why.line());
     }
 

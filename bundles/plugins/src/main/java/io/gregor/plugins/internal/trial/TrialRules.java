@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.trial;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.TrialJudge;
 import io.gregor.plugins.internal.judge.TrialSample;
 import io.gregor.plugins.internal.switching.OfferedService;
@@ -33,6 +33,6 @@ record TrialRules(
     /** Checks a bundle's services against those of its live version and those of all other bundles. */
     interface Eligibility {
         void check(List<OfferedService> own, List<OfferedService> previous, List<OfferedService> others)
-                throws RefusedJarException;
+                throws RefusedChangeException;
     }
 }

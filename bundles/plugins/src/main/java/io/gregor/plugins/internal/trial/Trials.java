@@ -6,7 +6,7 @@ import io.gregor.internal.plugin.Plugins.Terms;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.TrialCounters;
 import io.gregor.plugins.internal.judge.TrialJudge;
 import io.gregor.plugins.internal.judge.TrialSample;
@@ -63,18 +63,18 @@ public final class Trials {
     public void begin(Path jar, Terms terms, String who, CompletableFuture<Outcome> outcome) {
         try {
             if (Files.isDirectory(jar)) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "a folder has neither a handler nor a filter that could be tried", "copy it into deploy/");
             }
             JarIntake.CheckedJar taken = parts.intake()
                     .take(jar)
-                    .orElseThrow(() -> new RefusedJarException("it is not a complete jar", "copy it again"));
+                    .orElseThrow(() -> new RefusedChangeException("it is not a complete jar", "copy it again"));
             var unused =
                     begin(jar, taken, terms, TrialRules.OF_COMMAND, who).begun().thenAccept(outcome::complete);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             outcome.complete(report.refused(jar, why));
         } catch (IOException fault) {
-            RefusedJarException why = new RefusedJarException(
+            RefusedChangeException why = new RefusedChangeException(
                     "it cannot be read: " + fault, "check that it exists and that the node's user can read it");
             outcome.complete(report.refused(jar, why));
         }
@@ -82,7 +82,7 @@ public final class Trials {
 
     /** Puts a checked jar on trial. {@link Trial#begun} tells whether it comes to serve. */
     Trial begin(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
-            throws RefusedJarException, IOException {
+            throws RefusedChangeException, IOException {
         Trial trial = installed(jar, taken, terms, rules, who);
         PluginBundle plugin = trial.plugin();
         byName.put(plugin.name(), trial);
@@ -90,7 +90,7 @@ public final class Trials {
         try {
             bundleSwitch.stage(plugin);
             serveIfReady(trial);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             refuse(trial, why);
         }
         return trial;
@@ -102,7 +102,7 @@ public final class Trials {
     }
 
     private Trial installed(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
-            throws RefusedJarException, IOException {
+            throws RefusedChangeException, IOException {
         Path copy = taken.copy().resolveSibling(taken.copy().getFileName() + ".trial");
         boolean isDone = false;
         try {
@@ -121,12 +121,12 @@ public final class Trials {
         }
     }
 
-    void checkName(String name) throws RefusedJarException {
+    void checkName(String name) throws RefusedChangeException {
         if (!deployment.isStarted()) {
-            throw new RefusedJarException("the node is still starting", "try it again when it is ready");
+            throw new RefusedChangeException("the node is still starting", "try it again when it is ready");
         }
         if (byName.containsKey(name)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     name + " is on trial already, with version "
                             + byName.get(name).plugin().version(),
                     "end that with plugin:keep " + name + " or plugin:remove " + name);
@@ -160,7 +160,7 @@ public final class Trials {
                 trial.rules().eligibility().check(OfferedService.of(bundle), ofLive, others(bundle));
                 serve(trial);
             }
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             refuse(trial, why);
         }
     }
@@ -180,7 +180,7 @@ public final class Trials {
         try {
             TrialEligibility.check(OfferedService.of(bundle), others(bundle));
             return true;
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             return false;
         }
     }
@@ -241,7 +241,7 @@ public final class Trials {
             deployment.keep(trial.plugin(), trial.copy());
             end(trial);
             report.kept(trial, previous, "", "node");
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             trial.leaveOpen();
             report.notKept(trial, why.line());
         } catch (IOException fault) {
@@ -266,14 +266,14 @@ public final class Trials {
         }
         try {
             outcome.complete(keepNow(trial, who));
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: " + why.line()));
         } catch (IOException fault) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: its jar cannot be copied: " + fault));
         }
     }
 
-    Outcome keepNow(Trial trial, String who) throws RefusedJarException, IOException {
+    Outcome keepNow(Trial trial, String who) throws RefusedChangeException, IOException {
         PluginBundle previous = previous(trial);
         count(trial);
         deployment.keep(trial.plugin(), trial.copy());
@@ -323,7 +323,7 @@ public final class Trials {
     }
 
     /** Ends a trial whose plugin has never served. */
-    private void refuse(Trial trial, RefusedJarException why) {
+    private void refuse(Trial trial, RefusedChangeException why) {
         PluginBundle plugin = trial.plugin();
         trial.fault(why.line());
         bundleSwitch.discard(plugin);

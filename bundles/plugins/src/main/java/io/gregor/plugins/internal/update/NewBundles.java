@@ -4,7 +4,7 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.http.HttpListeners;
 import io.gregor.plugins.internal.code.OwnClasses;
 import io.gregor.plugins.internal.deploy.DeployerParts;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.FailureRule;
 import io.gregor.plugins.internal.judge.NewBundleJudge;
 import io.gregor.plugins.internal.switching.BundleReadiness;
@@ -47,14 +47,14 @@ final class NewBundles {
     }
 
     /** Installs a jar at the start level of the old version, and resolves it. */
-    PluginBundle install(Path jar, PluginBundle old) throws RefusedJarException, IOException {
+    PluginBundle install(Path jar, PluginBundle old) throws RefusedChangeException, IOException {
         Bundle bundle;
         try (InputStream content = Files.newInputStream(jar)) {
             // The location is a URL, so that felix:update can read the jar again.
             bundle = context.installBundle(
                     jar.toUri() + "#" + parts.state().work().count().incrementAndGet(), content);
         } catch (BundleException fault) {
-            throw new RefusedJarException("it cannot be installed: " + fault.getMessage(), ADVICE);
+            throw new RefusedChangeException("it cannot be installed: " + fault.getMessage(), ADVICE);
         }
         bundle.adapt(BundleStartLevel.class)
                 .setStartLevel(bundle(old).adapt(BundleStartLevel.class).getStartLevel());
@@ -66,12 +66,12 @@ final class NewBundles {
     }
 
     /** Only an attempt to start it tells why. */
-    private RefusedJarException unresolved(PluginBundle next) {
+    private RefusedChangeException unresolved(PluginBundle next) {
         try {
             parts.installer().start(next);
-            return new RefusedJarException("it does not resolve", ADVICE);
-        } catch (RefusedJarException why) {
-            return new RefusedJarException(why.reason(), ADVICE);
+            return new RefusedChangeException("it does not resolve", ADVICE);
+        } catch (RefusedChangeException why) {
+            return new RefusedChangeException(why.reason(), ADVICE);
         } finally {
             uninstall(next);
         }
@@ -82,46 +82,47 @@ final class NewBundles {
      *
      * @param excused the components that need not be ready, such as those of another role
      */
-    void start(PluginBundle one, Set<String> excused) throws RefusedJarException {
+    void start(PluginBundle one, Set<String> excused) throws RefusedChangeException {
         startOnly(one);
         awaitReady(one, excused);
     }
 
     /** Like {@link #start}, beside the old version: its services get no requests yet. */
-    void stage(PluginBundle one, Set<String> excused) throws RefusedJarException {
+    void stage(PluginBundle one, Set<String> excused) throws RefusedChangeException {
         starting(() -> parts.bundleSwitch().stage(one));
         awaitReady(one, excused);
     }
 
-    void startOnly(PluginBundle one) throws RefusedJarException {
+    void startOnly(PluginBundle one) throws RefusedChangeException {
         starting(() -> parts.bundleSwitch().start(one));
     }
 
-    private void starting(NewBundleJudge.Step start) throws RefusedJarException {
+    private void starting(NewBundleJudge.Step start) throws RefusedChangeException {
         try {
             start.run();
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             pause(0); // if the node stops, that is the reason
-            throw new RefusedJarException(why.reason(), ADVICE);
+            throw new RefusedChangeException(why.reason(), ADVICE);
         }
     }
 
-    void awaitReady(PluginBundle one, Set<String> excused) throws RefusedJarException {
+    void awaitReady(PluginBundle one, Set<String> excused) throws RefusedChangeException {
         while (!check(one, excused, true).isReady()) {
             pause();
         }
     }
 
     /** Throws if the bundle will never be ready. */
-    BundleReadiness readiness(PluginBundle one, Set<String> excused) throws RefusedJarException {
+    BundleReadiness readiness(PluginBundle one, Set<String> excused) throws RefusedChangeException {
         return check(one, excused, false);
     }
 
-    private BundleReadiness check(PluginBundle one, Set<String> excused, boolean isTimed) throws RefusedJarException {
+    private BundleReadiness check(PluginBundle one, Set<String> excused, boolean isTimed)
+            throws RefusedChangeException {
         try {
             return parts.bundleSwitch().check(one, excused, isTimed);
-        } catch (RefusedJarException why) {
-            throw new RefusedJarException(why.reason(), ADVICE);
+        } catch (RefusedChangeException why) {
+            throw new RefusedChangeException(why.reason(), ADVICE);
         }
     }
 
@@ -143,14 +144,15 @@ final class NewBundles {
      * Loads all classes of both versions, since objects of the old one may be in use after it is uninstalled. A class
      * may fail if it does in the old version too, as those for tools do.
      */
-    static void loadClasses(PluginBundle next, PluginBundle old) throws RefusedJarException {
+    static void loadClasses(PluginBundle next, PluginBundle old) throws RefusedChangeException {
         Map<String, Throwable> faults = OwnClasses.load(bundle(next));
         if (bundle(old).adapt(BundleWiring.class) != null) {
             faults.keySet().removeAll(OwnClasses.load(bundle(old)).keySet());
         }
         if (!faults.isEmpty()) {
             Map.Entry<String, Throwable> first = faults.entrySet().iterator().next();
-            throw new RefusedJarException("class=" + first.getKey() + " cannot be loaded: " + first.getValue(), ADVICE);
+            throw new RefusedChangeException(
+                    "class=" + first.getKey() + " cannot be loaded: " + first.getValue(), ADVICE);
         }
     }
 
@@ -168,11 +170,11 @@ final class NewBundles {
         }
     }
 
-    void awaitHttpListeners(int count) throws RefusedJarException {
+    void awaitHttpListeners(int count) throws RefusedChangeException {
         long deadlineMs = parts.time().hiResClockMs() + BundleSwitch.READY_LIMIT_MS;
         while (httpListeners() < count) {
             if (parts.time().hiResClockMs() >= deadlineMs) {
-                throw new RefusedJarException("an HTTP listener does not open again", "the log says why");
+                throw new RefusedChangeException("an HTTP listener does not open again", "the log says why");
             }
             pause();
         }
@@ -190,13 +192,13 @@ final class NewBundles {
     }
 
     /** Waits a moment, unless the node stops. */
-    void pause() throws RefusedJarException {
+    void pause() throws RefusedChangeException {
         pause(STEP_NS);
     }
 
-    void pause(long ns) throws RefusedJarException {
+    void pause(long ns) throws RefusedChangeException {
         if (isNodeStopping()) {
-            throw new RefusedJarException("the node stops", "start it, and update again");
+            throw new RefusedChangeException("the node stops", "start it, and update again");
         }
         parts.time().sleep(TimeUnit.NANOSECONDS.toMillis(ns));
     }

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.NewBundleJudge;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
@@ -47,7 +47,7 @@ final class SideBySide implements Takeover, NewBundleJudge.Watched {
 
     /** In a trial, the old handler serves a request for which the new one throws. */
     @Override
-    public void begin() throws RefusedJarException {
+    public void begin() throws RefusedChangeException {
         if (!isInService) {
             return;
         }
@@ -63,15 +63,15 @@ final class SideBySide implements Takeover, NewBundleJudge.Watched {
     }
 
     private void requireAll(String fault, Function<OfferedService, Collection<String>> property)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         Set<String> missing = offered(old, property);
         missing.removeAll(offered(next, property));
         requireNone(fault, missing);
     }
 
-    private static void requireNone(String fault, Collection<String> found) throws RefusedJarException {
+    private static void requireNone(String fault, Collection<String> found) throws RefusedChangeException {
         if (!found.isEmpty()) {
-            throw new RefusedJarException(fault + String.join(",", found), NewBundles.ADVICE);
+            throw new RefusedChangeException(fault + String.join(",", found), NewBundles.ADVICE);
         }
     }
 

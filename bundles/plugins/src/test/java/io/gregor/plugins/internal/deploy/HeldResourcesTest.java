@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.named.LoadFailure;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
@@ -24,15 +24,15 @@ class HeldResourcesTest {
     @ParameterizedTest
     @MethodSource("conflicts")
     void aConflictWithThePreviousVersionAdvisesARestart(Throwable fault) {
-        RefusedJarException why =
-                new RefusedJarException(LoadFailure.reason(new RuntimeException(fault)), "correct it");
+        RefusedChangeException why =
+                new RefusedChangeException(LoadFailure.reason(new RuntimeException(fault)), "correct it");
 
         assertThat(HeldResources.explain(why).line()).contains(why.reason(), "previous version", "restart the node");
     }
 
     @Test
     void anyOtherRefusalKeepsItsAdvice() {
-        RefusedJarException why = new RefusedJarException("no rules", "correct it");
+        RefusedChangeException why = new RefusedChangeException("no rules", "correct it");
 
         assertThat(HeldResources.explain(why)).isSameAs(why);
     }

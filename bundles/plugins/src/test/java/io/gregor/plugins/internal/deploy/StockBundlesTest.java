@@ -3,7 +3,7 @@ package io.gregor.plugins.internal.deploy;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,7 +18,7 @@ class StockBundlesTest {
     @ValueSource(strings = {"io.gregor.engine", "io.gregor.storage", "io.gregor.plugins", "org.apache.felix.scr"})
     void statefulAndFrameworkBundlesCannotBeReplaced(String name) {
         assertThatThrownBy(() -> StockBundles.checkReplaceable(name))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageContaining(name);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.internal.request.ForceCompletable;
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.FakeFramework.Stub;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,7 +109,7 @@ class NewBundleJudgeTest {
 
         assertThatThrownBy(this::watchHandlers)
                 .hasMessage("bundle=io.gregor.handlers-data: its handlers do not respond: unanswered=2 waitedMs=10000")
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.advice())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.advice())
                         .startsWith("update again when all replicas are in sync"));
     }
 
@@ -161,7 +161,7 @@ class NewBundleJudgeTest {
                 .hasMessage("it does not answer: unanswered=1 waitedMs=50000 first=" + lost);
     }
 
-    private void watchHandlers() throws RefusedJarException {
+    private void watchHandlers() throws RefusedChangeException {
         NewBundleJudge.Watched watched = new NewBundleJudge.Watched() {
             @Override
             public PluginBundle next() {
@@ -176,14 +176,14 @@ class NewBundleJudgeTest {
         judge().watchHandlers(List.of(watched), Duration.ofMillis(WATCH_MS));
     }
 
-    private void watchRequests() throws RefusedJarException {
+    private void watchRequests() throws RefusedChangeException {
         judge().watchRequests(() -> new HashSet<>(inFlight), Duration.ofMillis(WATCH_MS));
     }
 
     private NewBundleJudge judge() {
         return new NewBundleJudge(node.parts.servingStates(), new FailureRule(limitPercent), node.time, () -> {
             if (isNodeStopping) {
-                throw new RefusedJarException("the node stops", "start it");
+                throw new RefusedChangeException("the node stops", "start it");
             }
             node.time.sleep(STEP_MS);
         });

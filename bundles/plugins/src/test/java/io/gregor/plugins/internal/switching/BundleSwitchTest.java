@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.FakeFramework.Stub;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ class BundleSwitchTest {
         BundleInstaller impatient = new BundleInstaller(node.context, impatientCalls(), node.parts.state());
 
         assertThatThrownBy(() -> with(impatient, node.parts.readinessCheck()).stage(next))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageStartingWith("its start does not return");
         assertThat(fresh.serving()).isEqualTo(ServingState.STAGED);
     }
@@ -83,7 +83,7 @@ class BundleSwitchTest {
         bundleSwitch.stage(next);
 
         assertThatThrownBy(() -> with(node.parts.installer(), impatient).check(next, Set.of(), true))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageContainingAll("the activation of", "does not return");
     }
 
@@ -246,7 +246,7 @@ class BundleSwitchTest {
         assertThat(node.parts.drainer().draining()).containsExactly(next);
     }
 
-    private BundleReadiness check() throws RefusedJarException {
+    private BundleReadiness check() throws RefusedChangeException {
         return bundleSwitch.check(next, Set.of(), true);
     }
 

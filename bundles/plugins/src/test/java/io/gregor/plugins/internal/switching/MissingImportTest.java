@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.switching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class MissingImportTest {
 
     @Test
     void missingPackageNamesIt() {
-        RefusedJarException why = MissingImport.refuse("(osgi.wiring.package=com.example.a)", List.of());
+        RefusedChangeException why = MissingImport.refuse("(osgi.wiring.package=com.example.a)", List.of());
 
         assertThat(why.reason()).isEqualTo("package missing: it needs com.example.a, which no bundle here exports");
         assertThat(why.missingPackage()).isEqualTo("com.example.a");

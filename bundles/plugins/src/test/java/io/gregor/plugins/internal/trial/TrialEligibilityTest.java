@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import java.util.List;
 import java.util.Set;
@@ -55,14 +55,14 @@ class TrialEligibilityTest {
         OfferedService authorizer = service("a", "org.apache.kafka.server.authorizer.Authorizer");
 
         assertThatThrownBy(() -> TrialEligibility.check(List.of(handler("a", "10000", 0), authorizer), List.of()))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageContaining("Authorizer cannot be tried");
     }
 
     @Test
     void aBundleWithoutHandlerAndFilterIsRefused() {
         assertThatThrownBy(() -> TrialEligibility.check(List.of(service("a", "java.lang.Runnable")), List.of()))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageStartingWith("it has neither a handler nor a filter");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.FakeFramework.Stub;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.BundleSwitch;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
@@ -150,18 +150,18 @@ class NewBundlesTest {
                 .hasMessage("the node stops");
     }
 
-    private PluginBundle install() throws RefusedJarException, IOException {
+    private PluginBundle install() throws RefusedChangeException, IOException {
         return bundles.install(node.jar(fresh), PluginBundle.ofStock(old.bundle));
     }
 
-    private void installAndStart() throws RefusedJarException, IOException {
+    private void installAndStart() throws RefusedChangeException, IOException {
         bundles.start(install(), Set.of());
     }
 
     private static void assertRefused(FakeFramework.Code step, String reason) {
         assertThatThrownBy(step::run)
                 .hasMessageStartingWith(reason)
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.advice())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.advice())
                         .isEqualTo(NewBundles.ADVICE));
     }
 }

@@ -9,7 +9,7 @@ import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.FakeFramework.Stub;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -205,7 +205,7 @@ class SideBySideTest {
 
     private void assertNeverServes(SideBySide takeover, String reason) {
         assertThatThrownBy(takeover::begin)
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageStartingWith(reason);
         assertThat(node.published).containsExactly(Map.of(fresh.id, ServingState.STAGED));
         assertGoesBack(takeover);

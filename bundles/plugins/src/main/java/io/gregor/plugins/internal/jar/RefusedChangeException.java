@@ -1,17 +1,20 @@
 package io.gregor.plugins.internal.jar;
 
-/** A jar or its bundle cannot be used. Carries a one-line reason and advice for the operator. Immutable. */
-public final class RefusedJarException extends Exception {
+/**
+ * A deployment, a trial or an update cannot go on, for example because its jar is faulty, requests fail or the node
+ * stops. Carries a one-line reason and advice for the operator. Immutable.
+ */
+public final class RefusedChangeException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final String advice;
     private final String missingPackage;
 
-    public RefusedJarException(String reason, String advice) {
+    public RefusedChangeException(String reason, String advice) {
         this(reason, advice, "");
     }
 
-    public RefusedJarException(String reason, String advice, String missingPackage) {
+    public RefusedChangeException(String reason, String advice, String missingPackage) {
         super(reason);
         this.advice = advice;
         this.missingPackage = missingPackage;
