@@ -87,6 +87,7 @@ final class UpdateSteering implements Watch.Nodes {
             check();
         } catch (RuntimeException refused) {
             return end(
+                    Journal.State.REFUSED,
                     false,
                     "refused, nothing has changed: " + Calls.reason(refused)
                             + (Calls.isUnreachable(refused) ? "; --skip leaves a node out" : ""));
@@ -98,7 +99,7 @@ final class UpdateSteering implements Watch.Nodes {
         if (terms.isDryRun()) {
             return new Result(true, "dry run: the nodes accept " + where + ", nothing has changed");
         }
-        note("in progress: " + where);
+        note(Journal.State.IN_PROGRESS, "in progress: " + where);
         try {
             changeAll(members);
         } catch (RuntimeException worse) {
@@ -240,13 +241,17 @@ final class UpdateSteering implements Watch.Nodes {
     }
 
     private Result end(boolean isDone, String text) {
+        return end(Journal.State.OTHER, isDone, text);
+    }
+
+    private Result end(Journal.State state, boolean isDone, String text) {
         if (!terms.isDryRun()) {
-            note(text);
+            note(state, text);
         }
         return new Result(isDone, text);
     }
 
-    private void note(String result) {
+    private void note(Journal.State state, String result) {
         LOGGER.info("update of the cluster: {}", result);
         String was = before.values().stream().distinct().collect(joining(","));
         try {
@@ -256,6 +261,7 @@ final class UpdateSteering implements Watch.Nodes {
                             "shell",
                             Map.of(SUBJECT, was),
                             Map.of(SUBJECT, target.isEmpty() ? was : target),
+                            state,
                             result);
         } catch (IllegalStateException stopping) {
             LOGGER.warn("the journal lacks an update of the cluster: reason={}", stopping.getMessage());

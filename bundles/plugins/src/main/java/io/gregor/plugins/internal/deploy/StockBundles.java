@@ -1,7 +1,8 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.ManualBundles;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.BundleInstaller;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,9 @@ public final class StockBundles {
     /**
      * The bundle of the distribution with this symbolic name.
      *
-     * @throws RefusedJarException if it cannot be replaced while the node runs
+     * @throws RefusedChangeException if it cannot be replaced while the node runs
      */
-    Optional<Bundle> find(String name) throws RefusedJarException {
+    Optional<Bundle> find(String name) throws RefusedChangeException {
         Optional<Bundle> found = installed(context, name);
         if (found.isPresent()) {
             checkReplaceable(name);
@@ -43,9 +44,9 @@ public final class StockBundles {
                         .thenComparingLong(Bundle::getBundleId));
     }
 
-    static void checkReplaceable(String name) throws RefusedJarException {
+    static void checkReplaceable(String name) throws RefusedChangeException {
         if (REPLACEABLE.stream().noneMatch(name::startsWith)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "the distribution's own " + name + " cannot be replaced while the node runs, only "
                             + String.join("* and ", REPLACEABLE) + "* can",
                     "give the plugin another Bundle-SymbolicName, or put the jar into bundles/ of the distribution and"

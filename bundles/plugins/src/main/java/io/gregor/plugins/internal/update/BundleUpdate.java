@@ -4,9 +4,10 @@ import io.gregor.internal.plugin.Updates.Change;
 import io.gregor.internal.plugin.Updates.Way;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.deploy.StockBundles;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.judge.FailureRule;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +68,7 @@ final class BundleUpdate {
     }
 
     /** Carries out a plan without restarts. After an exception, the old bundles serve. */
-    void run(UpdatePlan plan, Duration watch, Commit commit) throws RefusedJarException, IOException {
+    void run(UpdatePlan plan, Duration watch, Commit commit) throws RefusedChangeException, IOException {
         stopped.stream().map(PluginBundle::ofStock).forEach(bundles::uninstall);
         stopped.clear();
         Takeovers all = new Takeovers(new TreeMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -79,13 +80,13 @@ final class BundleUpdate {
             begin(all.live());
             if (!all.live().isEmpty()) {
                 progress.accept("watching the new bundles");
-                new HandlerWatch(parts.servingStates(), bundles, parts.time()).run(all.live(), watch);
+                bundles.judge(FailureRule.DEFAULT_PERCENT).watchHandlers(all.live(), watch);
             }
             begin(all.waited());
             begin(all.own());
             commit.run();
-        } catch (RefusedJarException | IOException | RuntimeException | Error fault) {
-            goBack(all, fault instanceof RefusedJarException why ? why.reason() : fault.toString());
+        } catch (RefusedChangeException | IOException | RuntimeException | Error fault) {
+            goBack(all, fault instanceof RefusedChangeException why ? why.reason() : fault.toString());
             throw fault;
         }
         progress.accept("ending the old bundles");
@@ -93,13 +94,13 @@ final class BundleUpdate {
     }
 
     /** Throws if a bundle does not serve again, after it has tried all. */
-    private void goBack(Takeovers all, String reason) throws RefusedJarException {
+    private void goBack(Takeovers all, String reason) throws RefusedChangeException {
         progress.accept("going back");
         StringBuilder faults = new StringBuilder();
         for (Takeover one : all.lastFirst()) {
             try {
                 one.back();
-            } catch (RefusedJarException why) {
+            } catch (RefusedChangeException why) {
                 LOGGER.error("bundle does not start again: bundle={} reason={}", one.name(), why.reason());
                 faults.append("; bundle=")
                         .append(one.name())
@@ -108,24 +109,24 @@ final class BundleUpdate {
             }
         }
         if (!faults.isEmpty()) {
-            throw new RefusedJarException(reason + faults, "restart the node");
+            throw new RefusedChangeException(reason + faults, "restart the node");
         }
     }
 
-    private void renew(Collection<Renewal> renewals, Duration watch) throws RefusedJarException {
+    private void renew(Collection<Renewal> renewals, Duration watch) throws RefusedChangeException {
         if (renewals.isEmpty()) {
             return;
         }
         begin(renewals);
         progress.accept("watching the requests");
         try {
-            new AnswerWatch(services, parts.servingStates(), bundles, parts.time()).run(watch);
-        } catch (RefusedJarException why) {
+            bundles.judge(FailureRule.DEFAULT_PERCENT).watchRequests(services::inFlight, watch);
+        } catch (RefusedChangeException why) {
             throw naming(renewals.stream().map(Renewal::name).collect(Collectors.joining(",")), why);
         }
     }
 
-    private void install(Change change, Path jar, Takeovers all) throws RefusedJarException, IOException {
+    private void install(Change change, Path jar, Takeovers all) throws RefusedChangeException, IOException {
         String name = change.part();
         progress.accept("installing " + name);
         try {
@@ -150,24 +151,24 @@ final class BundleUpdate {
                         .computeIfAbsent(stateful.round(), round -> new Renewal(parts, bundles, services, progress))
                         .add(stateful, old, next, () -> bundles.uninstall(old));
             }
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             throw naming(name, why);
         }
     }
 
-    private void begin(Collection<? extends Takeover> takeovers) throws RefusedJarException {
+    private void begin(Collection<? extends Takeover> takeovers) throws RefusedChangeException {
         for (Takeover one : takeovers) {
             progress.accept("starting " + one.name());
             try {
                 one.begin();
-            } catch (RefusedJarException why) {
+            } catch (RefusedChangeException why) {
                 throw naming(one.name(), why);
             }
         }
     }
 
     /** The same refusal with the name of its bundle. */
-    static RefusedJarException naming(String bundle, RefusedJarException why) {
-        return new RefusedJarException("bundle=" + bundle + ": " + why.reason(), why.advice());
+    static RefusedChangeException naming(String bundle, RefusedChangeException why) {
+        return new RefusedChangeException("bundle=" + bundle + ": " + why.reason(), why.advice());
     }
 }

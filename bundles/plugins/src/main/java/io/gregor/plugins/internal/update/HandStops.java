@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.plugins.internal.code.OwnClasses;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
+import io.gregor.plugins.internal.switching.BundleSwitch;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Objects;
@@ -83,7 +83,7 @@ public final class HandStops implements EventHook {
         if (!stopped.isEmpty()) {
             lastAwayNs = System.nanoTime();
         }
-        boolean isLate = System.nanoTime() - lastAwayNs > TimeUnit.MILLISECONDS.toNanos(PluginSwitcher.READY_LIMIT_MS);
+        boolean isLate = System.nanoTime() - lastAwayNs > TimeUnit.MILLISECONDS.toNanos(BundleSwitch.READY_LIMIT_MS);
         boolean isOver = !Handover.NODE.isNodeRunning() || isLate || (!isStopping && now.isWhole());
         if (isOver) {
             now.open();

@@ -4,10 +4,13 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.NamedService;
-import io.gregor.plugins.internal.deploy.BundleInstaller;
+import io.gregor.internal.request.ForceCompletable;
+import io.gregor.internal.transport.ConnectionControl;
+import io.gregor.plugins.internal.switching.BundleInstaller;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,6 +72,15 @@ record NodeServices(BundleContext context) {
                 overlap.atEnd(() -> context.ungetService(reference));
             }
         }
+    }
+
+    /** The requests in flight in all roles, as a new identity set. */
+    Set<ForceCompletable> inFlight() {
+        Set<ForceCompletable> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Role role : Role.values()) {
+            run(ConnectionControl.class, role, control -> control.forEachInFlight(all::add));
+        }
+        return all;
     }
 
     /** The names in the node's registry of Kafka's metrics. */

@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.transport.RequestGate;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,7 +22,7 @@ record PatientHold(NodeServices services, NewBundles bundles, Time time, Consume
     private static final Duration SLOW = Duration.ofMillis(500);
 
     /** Returns when the steps are held and drained, with the time at which requests began to wait. */
-    long begin(RequestPause pause, Set<Hold> steps) throws RefusedJarException {
+    long begin(RequestPause pause, Set<Hold> steps) throws RefusedChangeException {
         long endMs = time.hiResClockMs() + LIMIT_MS;
         Set<Short> suspects = Set.of(ApiKeys.PRODUCE.id);
         while (true) {
@@ -34,14 +34,14 @@ record PatientHold(NodeServices services, NewBundles bundles, Time time, Consume
             }
             pause.open();
             if (time.hiResClockMs() >= endMs) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "requests in flight do not end: apis=" + names(suspects) + " waitedMs=" + LIMIT_MS,
                         "update again when all replicas are in sync");
             }
         }
     }
 
-    private void awaitNoneSlow(Set<Hold> steps, Set<Short> keys, long endMs) throws RefusedJarException {
+    private void awaitNoneSlow(Set<Hold> steps, Set<Short> keys, long endMs) throws RefusedChangeException {
         for (Set<Short> slow = slow(steps, keys);
                 !slow.isEmpty() && time.hiResClockMs() < endMs;
                 slow = slow(steps, keys)) {

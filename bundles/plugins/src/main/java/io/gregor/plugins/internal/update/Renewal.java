@@ -4,9 +4,9 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
 import io.gregor.internal.node.Role;
 import io.gregor.plugins.internal.deploy.DeployerParts;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -66,7 +66,7 @@ final class Renewal implements Takeover {
     }
 
     private interface Stop {
-        void accept(Pair pair) throws RefusedJarException;
+        void accept(Pair pair) throws RefusedChangeException;
     }
 
     Renewal(DeployerParts parts, NewBundles bundles, NodeServices services, Consumer<String> progress) {
@@ -77,13 +77,13 @@ final class Renewal implements Takeover {
     }
 
     /** Adds a bundle, and loads the classes of its new version, which would otherwise lengthen the pause. */
-    void add(StatefulBundle kind, PluginBundle old, PluginBundle next, Runnable onKept) throws RefusedJarException {
+    void add(StatefulBundle kind, PluginBundle old, PluginBundle next, Runnable onKept) throws RefusedChangeException {
         pairs.add(new Pair(old, next, bundles.unsatisfied(old), onKept));
         pairs.sort(Comparator.comparingInt(Pair::startLevel));
         holds.addAll(kind.holds());
         isOnEveryPath |= kind.isOnEveryPath();
         if (NewBundles.usesHandover(old) && !NewBundles.usesHandover(next)) {
-            throw new RefusedJarException("it takes no hand-over", "install the release, and restart the node");
+            throw new RefusedChangeException("it takes no hand-over", "install the release, and restart the node");
         }
         NewBundles.loadClasses(next, old);
     }
@@ -94,7 +94,7 @@ final class Renewal implements Takeover {
     }
 
     @Override
-    public void begin() throws RefusedJarException {
+    public void begin() throws RefusedChangeException {
         RequestPause begun = new RequestPause(services);
         pause = begun;
         if (isOnEveryPath) {
@@ -107,7 +107,7 @@ final class Renewal implements Takeover {
         }
     }
 
-    private void exchangeInPause(RequestPause during) throws RefusedJarException {
+    private void exchangeInPause(RequestPause during) throws RefusedChangeException {
         long beganMs = patient.begin(during, holds);
         long drainMs = nowMs() - beganMs;
         exchange(during, this::stopOld, Pair::next);
@@ -117,7 +117,7 @@ final class Renewal implements Takeover {
     }
 
     /** The old version works on after its bundle has stopped, until the new one takes its connections or requests. */
-    private void exchangeWhileServing(RequestPause during) throws RefusedJarException {
+    private void exchangeWhileServing(RequestPause during) throws RefusedChangeException {
         List<SelfCall> calls = Stream.of(Role.values())
                 .map(role -> new SelfCall(services, role))
                 .filter(SelfCall::isAnswered)
@@ -134,7 +134,7 @@ final class Renewal implements Takeover {
 
         if (!calls.stream().allMatch(SelfCall::isAnswered)) {
             during.closeTrial();
-            throw new RefusedJarException("it does not answer: waitedMs=" + SelfCall.LIMIT_MS, NewBundles.ADVICE);
+            throw new RefusedChangeException("it does not answer: waitedMs=" + SelfCall.LIMIT_MS, NewBundles.ADVICE);
         }
         overlap.switchOver();
         during.open();
@@ -142,15 +142,15 @@ final class Renewal implements Takeover {
     }
 
     /** A version that is still stopping has not left its state, and the new one would open logs and ports a second time. */
-    private void stopOld(Pair pair) throws RefusedJarException {
+    private void stopOld(Pair pair) throws RefusedChangeException {
         parts.drainer().stopNow(pair.old());
         if ((NewBundles.bundle(pair.old()).getState() & (Bundle.ACTIVE | Bundle.STOPPING)) != 0) {
-            throw new RefusedJarException("its previous version does not stop", "restart the node");
+            throw new RefusedChangeException("its previous version does not stop", "restart the node");
         }
     }
 
     private void exchange(RequestPause during, Stop stop, Function<Pair, PluginBundle> coming)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         hasStopped = true;
         Handover.NODE.onRefusal(refusals::add);
         try {
@@ -174,12 +174,12 @@ final class Renewal implements Takeover {
     }
 
     private void awaitWhole(RequestPause during, Function<Pair, PluginBundle> coming, long beganMs)
-            throws RefusedJarException {
+            throws RefusedChangeException {
         long checkedMs = nowMs();
         while (!refusals.isEmpty() || !during.isWhole()) {
             String refusal = refusals.peek();
             if (refusal != null) {
-                throw new RefusedJarException(refusal, NewBundles.ADVICE);
+                throw new RefusedChangeException(refusal, NewBundles.ADVICE);
             }
             if (nowMs() - checkedMs >= CHECK_EVERY_MS) {
                 for (Pair pair : pairs) {
@@ -187,8 +187,8 @@ final class Renewal implements Takeover {
                 }
                 checkedMs = nowMs();
             }
-            if (nowMs() - beganMs >= PluginSwitcher.READY_LIMIT_MS) {
-                throw new RefusedJarException(
+            if (nowMs() - beganMs >= BundleSwitch.READY_LIMIT_MS) {
+                throw new RefusedChangeException(
                         "it does not complete the hand-over: " + lacking(during), NewBundles.ADVICE);
             }
             bundles.pause(POLL_NS);
@@ -206,7 +206,7 @@ final class Renewal implements Takeover {
     }
 
     @Override
-    public void back() throws RefusedJarException {
+    public void back() throws RefusedChangeException {
         RequestPause during = pause;
         try {
             if (during == null || !hasStopped || bundles.isNodeStopping()) {
@@ -223,11 +223,12 @@ final class Renewal implements Takeover {
         }
     }
 
-    private void removeNext(Pair pair) throws RefusedJarException {
+    private void removeNext(Pair pair) throws RefusedChangeException {
         Bundle next = NewBundles.bundle(pair.next());
         bundles.uninstall(pair.next());
         if (next.getState() != Bundle.UNINSTALLED) {
-            throw new RefusedJarException("the new version does not stop, and may have the state", NewBundles.ADVICE);
+            throw new RefusedChangeException(
+                    "the new version does not stop, and may have the state", NewBundles.ADVICE);
         }
         if (metricsBefore != null) {
             services.removeMetricsExcept(metricsBefore);

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.plugin.Updates.Change;
 import io.gregor.internal.plugin.Updates.Way;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ record UpdatePlan(List<Change> changes, Map<String, Path> files) {
             new Change(OWN + "internal-api", Way.RESTART, "all bundles use its classes"),
             new Change(OWN, Way.RESTART, "it cannot hand over its state"));
 
-    static UpdatePlan between(Distribution running, Distribution next) throws RefusedJarException, IOException {
+    static UpdatePlan between(Distribution running, Distribution next) throws RefusedChangeException, IOException {
         Map<String, Path> before = running.parts();
         Map<String, Path> after = next.parts();
         Set<String> names = new TreeSet<>(before.keySet());

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.update;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ record SmallRelease(Path directory, String version) {
         return directory.resolve(part + "-" + version + ".jar");
     }
 
-    Distribution read() throws RefusedJarException, IOException {
+    Distribution read() throws RefusedChangeException, IOException {
         return Distribution.in(directory);
     }
 }
