@@ -2,11 +2,12 @@ package io.gregor.plugins.internal;
 
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.ManualBundles;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.RoleServingStates;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.RoleServingStates;
 import java.lang.reflect.Array;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ final class PluginListing {
             Path file,
             long sinceMs,
             String reason,
-            List<String> trial,
+            List<List<Figure>> trial,
             @Nullable Bundle bundle,
             @Nullable PluginCode code) {
         static Row of(Bundle manual) {

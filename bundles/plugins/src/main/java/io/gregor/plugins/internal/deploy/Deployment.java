@@ -6,7 +6,10 @@ import io.gregor.internal.handover.PluginsState.Snapshot;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
+import io.gregor.plugins.internal.switching.StepTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the jars and folders in {@code deploy/}. It checks and installs each one, groups them by symbolic name, and has
- * {@link PluginSwitcher} bring the right version into service. Owned by the deployer thread.
+ * {@link VersionSelector} bring the right version into service. Owned by the deployer thread.
  */
 public final class Deployment {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Deployment");
@@ -42,7 +45,7 @@ public final class Deployment {
     private final Path directory;
     private final DeployerParts parts;
     private final StockBundles stock;
-    private final PluginSwitcher switcher;
+    private final VersionSelector selector;
     private final Map<String, PluginVersions> byName = new TreeMap<>();
     private final RefusedJars refused;
     private final KeptJars kept;
@@ -57,7 +60,7 @@ public final class Deployment {
         this.parts = parts;
         this.refused = new RefusedJars(parts.intake());
         this.stock = new StockBundles(context);
-        this.switcher = new PluginSwitcher(parts, isNodeReady, this::codeWith);
+        this.selector = new VersionSelector(parts, isNodeReady, this::codeWith);
     }
 
     /** Goes on from where a deployer has stopped, in place of all that this one knows. Touches no bundle. */
@@ -69,7 +72,7 @@ public final class Deployment {
         lastDrop = left.lastDropNs();
         isStarted = left.isStarted();
         if (isStarted) {
-            switcher.start();
+            selector.start();
         }
     }
 
@@ -108,23 +111,24 @@ public final class Deployment {
             StepTimes times = new StepTimes(beganNs);
             times.done("check", parts.time().nanoseconds());
             take(file, taken.get(), times);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             refuse(file, why);
         } catch (IOException fault) {
             if (Files.exists(file)) {
                 refuse(
                         file,
-                        new RefusedJarException("it cannot be read: " + fault, "give the node's user read access"));
+                        new RefusedChangeException("it cannot be read: " + fault, "give the node's user read access"));
             }
         }
     }
 
-    private void take(Path file, JarIntake.CheckedJar taken, StepTimes times) throws RefusedJarException, IOException {
+    private void take(Path file, JarIntake.CheckedJar taken, StepTimes times)
+            throws RefusedChangeException, IOException {
         String name = taken.manifest().symbolicName();
         PluginVersions all;
         try {
             all = versionsOf(name);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             taken.delete();
             throw why;
         }
@@ -143,7 +147,7 @@ public final class Deployment {
         } else {
             taken.delete();
         }
-        switcher.reconcile(all);
+        selector.reconcile(all);
         removeOtherNames(file, name);
         retry(taken.manifest().exports());
     }
@@ -154,7 +158,7 @@ public final class Deployment {
             for (PluginBundle one : all.inOrder()) {
                 if (one.state() == State.BROKEN && exports.contains(one.missingPackage())) {
                     one.become(State.BEHIND, "", parts.time().milliseconds());
-                    switcher.reconcile(all);
+                    selector.reconcile(all);
                 }
             }
         }
@@ -164,18 +168,18 @@ public final class Deployment {
         try {
             parts.installer().install(plugin, taken);
             plugin.times().done("install", parts.time().nanoseconds());
-        } catch (RefusedJarException why) {
-            switcher.broken(all, plugin, why);
+        } catch (RefusedChangeException why) {
+            selector.broken(all, plugin, why);
         }
     }
 
     /** Refuses the name of a bundle of the distribution that cannot be replaced while the node runs. */
-    public void checkReplaceable(String name) throws RefusedJarException {
+    public void checkReplaceable(String name) throws RefusedChangeException {
         versionsOf(name);
     }
 
     /** Returns the versions of a name, and creates the entry if necessary. {@link #poll} discards empty entries. */
-    private PluginVersions versionsOf(String name) throws RefusedJarException {
+    private PluginVersions versionsOf(String name) throws RefusedChangeException {
         PluginVersions known = byName.get(name);
         if (known == null) {
             Optional<Bundle> own = stock.find(name);
@@ -192,30 +196,30 @@ public final class Deployment {
         for (PluginVersions others : List.copyOf(byName.values())) {
             if (!others.name().equals(name) && !others.of(file).isEmpty()) {
                 others.remove(file);
-                switcher.reconcile(others);
+                selector.reconcile(others);
             }
         }
     }
 
-    private void refuse(Path file, RefusedJarException why) {
+    private void refuse(Path file, RefusedChangeException why) {
         byName.values().forEach(all -> all.overwrite(file));
         PluginBundle broken =
                 PluginBundle.refused(file, why.line(), parts.time().milliseconds());
         refused.add(file, broken);
         parts.report().refused(broken, why, null);
-        byName.values().forEach(switcher::reconcile);
+        byName.values().forEach(selector::reconcile);
     }
 
     /**
      * Makes a plugin on trial the live version of its name, and copies its jar into {@code deploy/} for the next start.
      *
      * @param content the checked copy of its jar
-     * @throws RefusedJarException if the jar cannot be put into {@code deploy/}; the trial then continues
+     * @throws RefusedChangeException if the jar cannot be put into {@code deploy/}; the trial then continues
      */
-    public void keep(PluginBundle onTrial, Path content) throws RefusedJarException, IOException {
+    public void keep(PluginBundle onTrial, Path content) throws RefusedChangeException, IOException {
         Path file = placeOf(onTrial.name(), onTrial.file());
         PluginVersions all = versionsOf(onTrial.name());
-        PreparedChange classes = switcher.prepareClasses(all, onTrial);
+        PreparedChange classes = selector.prepareClasses(all, onTrial);
         try {
             kept.put(content, file);
         } catch (IOException fault) {
@@ -226,16 +230,16 @@ public final class Deployment {
         lastDrop = Math.max(
                 lastDrop + 1, TimeUnit.MILLISECONDS.toNanos(parts.time().milliseconds()));
         refused.remove(file);
-        switcher.keep(all, onTrial.keptAs(file, lastDrop));
+        selector.keep(all, onTrial.keptAs(file, lastDrop));
     }
 
     /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
-    public Path placeOf(String name, Path jar) throws RefusedJarException, IOException {
+    public Path placeOf(String name, Path jar) throws RefusedChangeException, IOException {
         parts.intake().checkDirectory(Files.createDirectories(directory));
         Path file = directory.resolve(jar.getFileName());
         for (PluginVersions others : byName.values()) {
             if (!others.name().equals(name) && !others.of(file).isEmpty()) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "another plugin has the same file name in deploy/: file=" + file.getFileName() + " plugin="
                                 + others.name(),
                         "give the jar another name and try it again");
@@ -251,13 +255,13 @@ public final class Deployment {
     }
 
     /** The distribution's bundle with a name that plugins can replace, whether or not it serves. */
-    public PluginBundle stock(String name) throws RefusedJarException {
+    public PluginBundle stock(String name) throws RefusedChangeException {
         return versionsOf(name).stock().orElseThrow(Deployment::uninstalled);
     }
 
     /** Why a bundle of the distribution that is not installed cannot be updated. */
-    public static RefusedJarException uninstalled() {
-        return new RefusedJarException("it has been uninstalled", "restart the node first");
+    public static RefusedChangeException uninstalled() {
+        return new RefusedChangeException("it has been uninstalled", "restart the node first");
     }
 
     /** Makes this bundle the {@link #stock} of its name. The caller switches to it and drains the previous one. */
@@ -280,9 +284,9 @@ public final class Deployment {
     /** Starts the installed plugins and checks their readiness once. Called when every role has a dispatcher. */
     public void start() {
         isStarted = true;
-        switcher.start();
+        selector.start();
         checkDirectory();
-        byName.values().forEach(switcher::reconcile);
+        byName.values().forEach(selector::reconcile);
     }
 
     /** Whether there are no jars, not even refused ones. */
@@ -295,7 +299,7 @@ public final class Deployment {
             if (Files.exists(directory)) {
                 parts.intake().checkDirectory(directory);
             }
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             parts.report().unsafe(directory, why);
         } catch (IOException fault) {
             LOGGER.warn("directory cannot be checked: directory={} reason={}", directory, fault.toString());
@@ -309,7 +313,7 @@ public final class Deployment {
         settling.settled(parts.time().nanoseconds()).forEach(this::check);
         boolean isLater = !refused.isEmpty();
         for (PluginVersions all : List.copyOf(byName.values())) {
-            isSoon |= switcher.poll(all);
+            isSoon |= selector.poll(all);
             PluginBundle serving = all.serving();
             isLater |= serving != null && serving.state() == State.WAITING;
         }
@@ -322,7 +326,7 @@ public final class Deployment {
 
     private void recheckRefusedJars() {
         refused.changed().forEach(this::changed);
-        RefusedJarException incomplete = new RefusedJarException(
+        RefusedChangeException incomplete = new RefusedChangeException(
                 "it is incomplete: its directory or one of its entries cannot be read",
                 "copy it again under a temporary name, then rename it");
         refused.expireIncomplete(parts.time().hiResClockMs()).forEach(file -> refuse(file, incomplete));

@@ -1,21 +1,21 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Terms;
-import io.gregor.plugins.internal.deploy.PluginBundle;
+import io.gregor.plugins.internal.judge.TrialJudge;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One plugin on trial. Owned by the deployer thread; any thread reads {@link #fault()} and {@link #uses()}.
  *
- * <pre>
- *  installed ──▶ checking  ──ready──▶ on trial ──▶ kept, or removed
- *                    └──broken, or too late──▶ refused
- * </pre>
+ * <p>It is staged until {@link #judge()} is set, and then serves its share. {@code BundleSwitch} draws the states.
  */
 final class Trial {
     private static final double MS_PER_SECOND = 1e3;
@@ -23,13 +23,13 @@ final class Trial {
     private final PluginBundle plugin;
     private final Path copy;
     private final Terms terms;
+    private final TrialRules rules;
     private final String who;
-    private final CompletableFuture<Outcome> begun;
+    private final CompletableFuture<Outcome> begun = new CompletableFuture<>();
     private @Nullable TrialJudge judge;
     private long beganMs;
     private long nextSampleMs = Long.MIN_VALUE;
     private boolean isLeftOpen;
-    private boolean isOfRollout;
     private volatile String fault = "";
     private volatile long uses;
 
@@ -37,14 +37,13 @@ final class Trial {
      * Creates a trial whose bundle has not started yet.
      *
      * @param copy a copy of the jar, kept until the trial ends
-     * @param begun completes when the plugin serves its share or is refused
      */
-    Trial(PluginBundle plugin, Path copy, Terms terms, String who, CompletableFuture<Outcome> begun) {
+    Trial(PluginBundle plugin, Path copy, Terms terms, TrialRules rules, String who) {
         this.plugin = plugin;
         this.copy = copy;
         this.terms = terms;
         this.who = who;
-        this.begun = begun;
+        this.rules = rules;
     }
 
     PluginBundle plugin() {
@@ -64,6 +63,11 @@ final class Trial {
         return who;
     }
 
+    TrialRules rules() {
+        return rules;
+    }
+
+    /** Completes when the plugin serves its share or is refused. */
     CompletableFuture<Outcome> begun() {
         return begun;
     }
@@ -95,22 +99,13 @@ final class Trial {
         return judging != null
                 && !isLeftOpen
                 && !terms.duration().isZero()
-                && judging.isUsed()
+                && judging.uses() > 0
                 && nowMs - beganMs >= terms.duration().toMillis();
     }
 
     /** Called if the plugin could not be kept automatically. The operator must then end the trial. */
     void leaveOpen() {
         isLeftOpen = true;
-    }
-
-    /** Leaves it to a rollout to compare the plugin and to keep it. */
-    void joinRollout() {
-        isOfRollout = true;
-    }
-
-    boolean isOfRollout() {
-        return isOfRollout;
     }
 
     /** Why the trial has ended early; empty if it has not. */
@@ -136,30 +131,30 @@ final class Trial {
         return plugin.version() + " on trial (" + terms.sharePercent() + "%)";
     }
 
-    /** The lines that describe the trial's terms and metrics. */
-    List<String> lines(long nowMs) {
-        TrialJudge judging = judge;
-        String limits = String.format(
-                Locale.ROOT,
-                "share=%d%% maxErrors=%s%% maxLatency=%sx begunBy=%s",
-                terms.sharePercent(),
-                number(terms.errorPercent()),
-                number(terms.latencyFactor()),
-                who);
-        if (judging == null) {
-            return List.of(limits);
-        }
-        String time = String.format(
-                Locale.ROOT,
-                "sinceSeconds=%.0f %s",
-                (nowMs - beganMs) / MS_PER_SECOND,
-                terms.duration().isZero() || isLeftOpen
-                        ? "end=" + (isOfRollout ? "with its rollout" : "plugin:keep or plugin:remove")
-                        : "keptAfterSeconds=" + number(terms.duration().toMillis() / MS_PER_SECOND));
-        return List.of(limits, time, judging.metrics());
+    /** The trial's share and limits. */
+    List<Figure> limits() {
+        BigDecimal errors = number(terms.errorPercent());
+        BigDecimal latency = number(terms.latencyFactor());
+        return List.of(
+                new Figure("sharePercent", terms.sharePercent(), "share=" + terms.sharePercent() + "%"),
+                new Figure("maxErrorsPercent", errors, "maxErrors=" + errors + "%"),
+                new Figure("maxLatencyFactor", latency, "maxLatency=" + latency + "x"),
+                Figure.of("begunBy", who));
     }
 
-    private static String number(double value) {
-        return value == Math.rint(value) ? String.valueOf((long) value) : String.valueOf(value);
+    /** The limits, the time and the metrics of a trial that serves, a line each. */
+    List<List<Figure>> figures(long nowMs) {
+        Figure since = Figure.of("sinceSeconds", Math.round((nowMs - beganMs) / MS_PER_SECOND));
+        Figure end = terms.duration().isZero() || isLeftOpen
+                ? Figure.of("end", rules.end())
+                : Figure.of("keptAfterSeconds", number(terms.duration().toMillis() / MS_PER_SECOND));
+        return List.of(
+                limits(), List.of(since, end), Objects.requireNonNull(judge).figures());
+    }
+
+    private static BigDecimal number(double value) {
+        return value == Math.rint(value)
+                ? BigDecimal.valueOf((long) value)
+                : BigDecimal.valueOf(value).stripTrailingZeros();
     }
 }

@@ -3,15 +3,16 @@ package io.gregor.plugins.internal.trial;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.Plugins.Terms;
-import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.OfferedService;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
-import io.gregor.plugins.internal.deploy.Readiness;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.judge.TrialCounters;
+import io.gregor.plugins.internal.judge.TrialJudge;
+import io.gregor.plugins.internal.judge.TrialSample;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +44,7 @@ public final class Trials {
 
     private final Deployment deployment;
     private final DeployerParts parts;
+    private final BundleSwitch bundleSwitch;
     private final Time time;
     private final TrialCounters counters;
     private final TrialReport report;
@@ -52,6 +53,7 @@ public final class Trials {
     public Trials(Deployment deployment) {
         this.deployment = deployment;
         this.parts = deployment.parts();
+        this.bundleSwitch = parts.bundleSwitch();
         this.time = parts.time();
         this.counters = new TrialCounters(parts.servingStates());
         this.report = new TrialReport(parts.report());
@@ -61,31 +63,36 @@ public final class Trials {
     public void begin(Path jar, Terms terms, String who, CompletableFuture<Outcome> outcome) {
         try {
             if (Files.isDirectory(jar)) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "a folder has neither a handler nor a filter that could be tried", "copy it into deploy/");
             }
             JarIntake.CheckedJar taken = parts.intake()
                     .take(jar)
-                    .orElseThrow(() -> new RefusedJarException("it is not a complete jar", "copy it again"));
-            Trial trial = installed(jar, taken, terms, who, outcome);
-            byName.put(trial.plugin().name(), trial);
-            start(trial);
-        } catch (RefusedJarException why) {
+                    .orElseThrow(() -> new RefusedChangeException("it is not a complete jar", "copy it again"));
+            var unused =
+                    begin(jar, taken, terms, TrialRules.OF_COMMAND, who).begun().thenAccept(outcome::complete);
+        } catch (RefusedChangeException why) {
             outcome.complete(report.refused(jar, why));
         } catch (IOException fault) {
-            RefusedJarException why = new RefusedJarException(
+            RefusedChangeException why = new RefusedChangeException(
                     "it cannot be read: " + fault, "check that it exists and that the node's user can read it");
             outcome.complete(report.refused(jar, why));
         }
     }
 
-    /** Puts a checked jar on trial for a rollout. */
-    Trial beginForRollout(Path jar, JarIntake.CheckedJar taken, Terms terms, String who)
-            throws RefusedJarException, IOException {
-        Trial trial = installed(jar, taken, terms, who, new CompletableFuture<>());
-        trial.joinRollout();
-        byName.put(trial.plugin().name(), trial);
-        start(trial);
+    /** Puts a checked jar on trial. {@link Trial#begun} tells whether it comes to serve. */
+    Trial begin(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
+            throws RefusedChangeException, IOException {
+        Trial trial = installed(jar, taken, terms, rules, who);
+        PluginBundle plugin = trial.plugin();
+        byName.put(plugin.name(), trial);
+        plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
+        try {
+            bundleSwitch.stage(plugin);
+            serveIfReady(trial);
+        } catch (RefusedChangeException why) {
+            refuse(trial, why);
+        }
         return trial;
     }
 
@@ -94,9 +101,8 @@ public final class Trials {
         return byName.containsValue(trial);
     }
 
-    private Trial installed(
-            Path jar, JarIntake.CheckedJar taken, Terms terms, String who, CompletableFuture<Outcome> outcome)
-            throws RefusedJarException, IOException {
+    private Trial installed(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
+            throws RefusedChangeException, IOException {
         Path copy = taken.copy().resolveSibling(taken.copy().getFileName() + ".trial");
         boolean isDone = false;
         try {
@@ -106,7 +112,7 @@ public final class Trials {
             Files.copy(taken.copy(), copy, StandardCopyOption.REPLACE_EXISTING);
             parts.installer().install(plugin, taken);
             isDone = true;
-            return new Trial(plugin, copy, terms, who, outcome);
+            return new Trial(plugin, copy, terms, rules, who);
         } finally {
             Files.deleteIfExists(taken.copy());
             if (!isDone) {
@@ -115,12 +121,12 @@ public final class Trials {
         }
     }
 
-    void checkName(String name) throws RefusedJarException {
+    void checkName(String name) throws RefusedChangeException {
         if (!deployment.isStarted()) {
-            throw new RefusedJarException("the node is still starting", "try it again when it is ready");
+            throw new RefusedChangeException("the node is still starting", "try it again when it is ready");
         }
         if (byName.containsKey(name)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     name + " is on trial already, with version "
                             + byName.get(name).plugin().version(),
                     "end that with plugin:keep " + name + " or plugin:remove " + name);
@@ -128,25 +134,12 @@ public final class Trials {
         deployment.checkReplaceable(name);
     }
 
-    private void start(Trial trial) {
-        PluginBundle plugin = trial.plugin();
-        plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
-        plugin.deadlineNs(time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(PluginSwitcher.READY_LIMIT_MS));
-        parts.servingStates().update(Map.of(plugin.bundleId(), ServingState.STAGED));
-        try {
-            parts.installer().start(plugin);
-            checkReadiness(trial);
-        } catch (RefusedJarException why) {
-            refuse(trial, why);
-        }
-    }
-
     /** Advances all trials. Returns the milliseconds until the next poll is due. */
     public long poll() {
         long nextMs = Long.MAX_VALUE;
         for (Trial trial : List.copyOf(byName.values())) {
             if (trial.judge() == null) {
-                checkReadiness(trial);
+                serveIfReady(trial);
                 nextMs = SOON_MS;
             } else if (trial.isDue(time.hiResClockMs())) {
                 judge(trial);
@@ -155,43 +148,30 @@ public final class Trials {
         return byName.isEmpty() ? Long.MAX_VALUE : Math.min(nextMs, SAMPLE_MS);
     }
 
-    private void checkReadiness(Trial trial) {
-        Bundle bundle = Objects.requireNonNull(trial.plugin().bundle());
+    private void serveIfReady(Trial trial) {
         PluginBundle previous = previous(trial);
-        Bundle live = previous == null ? null : previous.bundle();
-        Readiness readiness = parts.readinessCheck().check(bundle, live);
-        boolean isLate = time.nanoseconds() - trial.plugin().deadlineNs() >= 0;
-        switch (readiness.kind()) {
-            case READY -> serve(trial, bundle, live);
-            case FAILED -> refuse(trial, new RefusedJarException(readiness.reason(), readiness.advice()));
-            case WAITING -> {
-                if (isLate) {
-                    refuse(trial, new RefusedJarException(readiness.reason(), readiness.advice()));
-                }
+        try {
+            if (bundleSwitch
+                    .check(trial.plugin(), bundleSwitch.excusedBy(previous), true)
+                    .isReady()) {
+                Bundle bundle = Objects.requireNonNull(trial.plugin().bundle());
+                Bundle live = previous == null ? null : previous.bundle();
+                List<OfferedService> ofLive = live == null ? List.of() : OfferedService.of(live);
+                trial.rules().eligibility().check(OfferedService.of(bundle), ofLive, others(bundle));
+                serve(trial);
             }
+        } catch (RefusedChangeException why) {
+            refuse(trial, why);
         }
     }
 
-    private void serve(Trial trial, Bundle bundle, @Nullable Bundle live) {
-        try {
-            if (trial.isOfRollout()) {
-                TrialEligibility.checkRollout(
-                        OfferedService.of(bundle), live == null ? List.of() : OfferedService.of(live), others(bundle));
-            } else {
-                TrialEligibility.check(OfferedService.of(bundle), others(bundle));
-            }
-        } catch (RefusedJarException why) {
-            refuse(trial, why);
-            return;
-        }
+    private void serve(Trial trial) {
         PluginBundle plugin = trial.plugin();
         long nowMs = time.hiResClockMs();
         trial.serves(new TrialJudge(trial.terms(), sample(trial, nowMs)), nowMs);
-        parts.servingStates()
-                .update(Map.of(
-                        plugin.bundleId(), ServingState.trial(trial.terms().sharePercent())));
+        bundleSwitch.serveShare(plugin, trial.terms().sharePercent());
         plugin.become(State.TRIAL, "", time.milliseconds());
-        plugin.trial(trial.lines(nowMs));
+        plugin.trial(trial.figures(nowMs));
         trial.begun().complete(report.begun(trial, previous(trial)));
     }
 
@@ -200,7 +180,7 @@ public final class Trials {
         try {
             TrialEligibility.check(OfferedService.of(bundle), others(bundle));
             return true;
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             return false;
         }
     }
@@ -217,16 +197,16 @@ public final class Trials {
         TrialJudge judge = Objects.requireNonNull(trial.judge());
         long nowMs = time.hiResClockMs();
         TrialSample sample = sample(trial, nowMs);
-        String fault = (trial.isOfRollout() ? judge.faults(sample) : judge.evaluate(sample)).orElse("");
+        String fault = trial.rules().limits().apply(judge, sample).orElse("");
         if (trial.plugin().bundle() == null
                 || Objects.requireNonNull(trial.plugin().bundle()).getState() != Bundle.ACTIVE) {
             fault = "its bundle has stopped by itself";
         }
-        trial.plugin().trial(trial.lines(nowMs));
+        trial.plugin().trial(trial.figures(nowMs));
         trial.fault(fault);
         trial.uses(judge.uses());
         if (!fault.isEmpty()) {
-            withdraw(trial, ServingState.REMOVED);
+            withdraw(trial);
             report.takenOut(trial, previous(trial), fault);
         } else if (trial.isOver(nowMs)) {
             keep(trial);
@@ -261,7 +241,7 @@ public final class Trials {
             deployment.keep(trial.plugin(), trial.copy());
             end(trial);
             report.kept(trial, previous, "", "node");
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             trial.leaveOpen();
             report.notKept(trial, why.line());
         } catch (IOException fault) {
@@ -279,21 +259,21 @@ public final class Trials {
                     "no plugin of this name is on trial: name=" + name + "; plugin:list state=trial shows those"));
             return;
         }
-        if (trial.isOfRollout()) {
+        if (!trial.rules().isKeptByCommand()) {
             outcome.complete(new Outcome(
                     false, "a rollout decides on this plugin: name=" + name + "; see rollout:show, or rollout:abort"));
             return;
         }
         try {
             outcome.complete(keepNow(trial, who));
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: " + why.line()));
         } catch (IOException fault) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: its jar cannot be copied: " + fault));
         }
     }
 
-    Outcome keepNow(Trial trial, String who) throws RefusedJarException, IOException {
+    Outcome keepNow(Trial trial, String who) throws RefusedChangeException, IOException {
         PluginBundle previous = previous(trial);
         count(trial);
         deployment.keep(trial.plugin(), trial.copy());
@@ -309,7 +289,7 @@ public final class Trials {
         }
         trial.fault("the plugin was removed by " + who);
         count(trial);
-        withdraw(trial, ServingState.REMOVED);
+        withdraw(trial);
         outcome.complete(report.removed(trial, previous(trial), who));
         return true;
     }
@@ -319,7 +299,7 @@ public final class Trials {
         for (Trial trial : List.copyOf(byName.values())) {
             trial.fault(reason);
             count(trial);
-            withdraw(trial, ServingState.REMOVED);
+            withdraw(trial);
             if (trial.judge() != null) {
                 report.takenOut(trial, previous(trial), reason);
             }
@@ -335,19 +315,18 @@ public final class Trials {
     }
 
     /** Sends all new requests to the previous handlers. The plugin finishes its in-flight requests. */
-    private void withdraw(Trial trial, ServingState state) {
+    private void withdraw(Trial trial) {
         PluginBundle plugin = trial.plugin();
-        parts.servingStates().update(Map.of(plugin.bundleId(), state));
+        bundleSwitch.goBack(plugin, null);
         plugin.become(State.LEAVING, "", time.milliseconds());
-        parts.drainer().add(plugin);
         end(trial);
     }
 
     /** Ends a trial whose plugin has never served. */
-    private void refuse(Trial trial, RefusedJarException why) {
+    private void refuse(Trial trial, RefusedChangeException why) {
         PluginBundle plugin = trial.plugin();
         trial.fault(why.line());
-        parts.drainer().stopNow(plugin);
+        bundleSwitch.discard(plugin);
         trial.begun().complete(report.refused(plugin.file(), why));
         end(trial);
     }

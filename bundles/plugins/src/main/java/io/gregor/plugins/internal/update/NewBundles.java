@@ -4,10 +4,12 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.http.HttpListeners;
 import io.gregor.plugins.internal.code.OwnClasses;
 import io.gregor.plugins.internal.deploy.DeployerParts;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
-import io.gregor.plugins.internal.deploy.Readiness;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.judge.FailureRule;
+import io.gregor.plugins.internal.judge.NewBundleJudge;
+import io.gregor.plugins.internal.switching.BundleReadiness;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -31,7 +32,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
 /** Installs, starts and uninstalls the bundles of an update. Owned by the deployer thread. */
 final class NewBundles {
     /** What to do about any bundle of a release that does not work. */
-    static final String ADVICE = "report this with logs/server.log to those who made the release";
+    static final String ADVICE = NewBundleJudge.ADVICE;
 
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -46,14 +47,14 @@ final class NewBundles {
     }
 
     /** Installs a jar at the start level of the old version, and resolves it. */
-    PluginBundle install(Path jar, PluginBundle old) throws RefusedJarException, IOException {
+    PluginBundle install(Path jar, PluginBundle old) throws RefusedChangeException, IOException {
         Bundle bundle;
         try (InputStream content = Files.newInputStream(jar)) {
             // The location is a URL, so that felix:update can read the jar again.
             bundle = context.installBundle(
                     jar.toUri() + "#" + parts.state().work().count().incrementAndGet(), content);
         } catch (BundleException fault) {
-            throw new RefusedJarException("it cannot be installed: " + fault.getMessage(), ADVICE);
+            throw new RefusedChangeException("it cannot be installed: " + fault.getMessage(), ADVICE);
         }
         bundle.adapt(BundleStartLevel.class)
                 .setStartLevel(bundle(old).adapt(BundleStartLevel.class).getStartLevel());
@@ -65,12 +66,12 @@ final class NewBundles {
     }
 
     /** Only an attempt to start it tells why. */
-    private RefusedJarException unresolved(PluginBundle next) {
+    private RefusedChangeException unresolved(PluginBundle next) {
         try {
             parts.installer().start(next);
-            return new RefusedJarException("it does not resolve", ADVICE);
-        } catch (RefusedJarException why) {
-            return new RefusedJarException(why.reason(), ADVICE);
+            return new RefusedChangeException("it does not resolve", ADVICE);
+        } catch (RefusedChangeException why) {
+            return new RefusedChangeException(why.reason(), ADVICE);
         } finally {
             uninstall(next);
         }
@@ -81,39 +82,53 @@ final class NewBundles {
      *
      * @param excused the components that need not be ready, such as those of another role
      */
-    void start(PluginBundle one, Set<String> excused) throws RefusedJarException {
+    void start(PluginBundle one, Set<String> excused) throws RefusedChangeException {
         startOnly(one);
         awaitReady(one, excused);
     }
 
-    void startOnly(PluginBundle one) throws RefusedJarException {
+    /** Like {@link #start}, beside the old version: its services get no requests yet. */
+    void stage(PluginBundle one, Set<String> excused) throws RefusedChangeException {
+        starting(() -> parts.bundleSwitch().stage(one));
+        awaitReady(one, excused);
+    }
+
+    void startOnly(PluginBundle one) throws RefusedChangeException {
+        starting(() -> parts.bundleSwitch().start(one));
+    }
+
+    private void starting(NewBundleJudge.Step start) throws RefusedChangeException {
         try {
-            parts.installer().start(one);
-        } catch (RefusedJarException why) {
+            start.run();
+        } catch (RefusedChangeException why) {
             pause(0); // if the node stops, that is the reason
-            throw new RefusedJarException(why.reason(), ADVICE);
+            throw new RefusedChangeException(why.reason(), ADVICE);
         }
     }
 
-    void awaitReady(PluginBundle one, Set<String> excused) throws RefusedJarException {
-        long deadlineMs = parts.time().hiResClockMs() + PluginSwitcher.READY_LIMIT_MS;
-        for (Readiness now = readiness(one, excused);
-                now.kind() != Readiness.Kind.READY;
-                now = readiness(one, excused)) {
-            if (parts.time().hiResClockMs() >= deadlineMs) {
-                throw new RefusedJarException(now.reason(), ADVICE);
-            }
+    void awaitReady(PluginBundle one, Set<String> excused) throws RefusedChangeException {
+        while (!check(one, excused, true).isReady()) {
             pause();
         }
     }
 
     /** Throws if the bundle will never be ready. */
-    Readiness readiness(PluginBundle one, Set<String> excused) throws RefusedJarException {
-        Readiness readiness = parts.readinessCheck().checkExcept(bundle(one), excused);
-        if (readiness.kind() == Readiness.Kind.FAILED) {
-            throw new RefusedJarException(readiness.reason(), ADVICE);
+    BundleReadiness readiness(PluginBundle one, Set<String> excused) throws RefusedChangeException {
+        return check(one, excused, false);
+    }
+
+    private BundleReadiness check(PluginBundle one, Set<String> excused, boolean isTimed)
+            throws RefusedChangeException {
+        try {
+            return parts.bundleSwitch().check(one, excused, isTimed);
+        } catch (RefusedChangeException why) {
+            throw new RefusedChangeException(why.reason(), ADVICE);
         }
-        return readiness;
+    }
+
+    /** The judge of the new bundles, with the limit of {@code --max-errors}. */
+    NewBundleJudge judge(double errorPercent) {
+        return new NewBundleJudge(parts.servingStates(), new FailureRule(errorPercent), parts.time(), this::pause);
     }
 
     /** Whether a resolved bundle can leave and take state at all. */
@@ -129,14 +144,15 @@ final class NewBundles {
      * Loads all classes of both versions, since objects of the old one may be in use after it is uninstalled. A class
      * may fail if it does in the old version too, as those for tools do.
      */
-    static void loadClasses(PluginBundle next, PluginBundle old) throws RefusedJarException {
+    static void loadClasses(PluginBundle next, PluginBundle old) throws RefusedChangeException {
         Map<String, Throwable> faults = OwnClasses.load(bundle(next));
         if (bundle(old).adapt(BundleWiring.class) != null) {
             faults.keySet().removeAll(OwnClasses.load(bundle(old)).keySet());
         }
         if (!faults.isEmpty()) {
             Map.Entry<String, Throwable> first = faults.entrySet().iterator().next();
-            throw new RefusedJarException("class=" + first.getKey() + " cannot be loaded: " + first.getValue(), ADVICE);
+            throw new RefusedChangeException(
+                    "class=" + first.getKey() + " cannot be loaded: " + first.getValue(), ADVICE);
         }
     }
 
@@ -154,11 +170,11 @@ final class NewBundles {
         }
     }
 
-    void awaitHttpListeners(int count) throws RefusedJarException {
-        long deadlineMs = parts.time().hiResClockMs() + PluginSwitcher.READY_LIMIT_MS;
+    void awaitHttpListeners(int count) throws RefusedChangeException {
+        long deadlineMs = parts.time().hiResClockMs() + BundleSwitch.READY_LIMIT_MS;
         while (httpListeners() < count) {
             if (parts.time().hiResClockMs() >= deadlineMs) {
-                throw new RefusedJarException("an HTTP listener does not open again", "the log says why");
+                throw new RefusedChangeException("an HTTP listener does not open again", "the log says why");
             }
             pause();
         }
@@ -166,7 +182,7 @@ final class NewBundles {
 
     /** The components of a running bundle that are not ready. */
     Set<String> unsatisfied(PluginBundle one) {
-        return parts.readinessCheck().unsatisfied(bundle(one));
+        return parts.bundleSwitch().excusedBy(one);
     }
 
     /** Uninstalls a bundle that has no request in flight. */
@@ -176,15 +192,15 @@ final class NewBundles {
     }
 
     /** Waits a moment, unless the node stops. */
-    void pause() throws RefusedJarException {
+    void pause() throws RefusedChangeException {
         pause(STEP_NS);
     }
 
-    void pause(long ns) throws RefusedJarException {
+    void pause(long ns) throws RefusedChangeException {
         if (isNodeStopping()) {
-            throw new RefusedJarException("the node stops", "start it, and update again");
+            throw new RefusedChangeException("the node stops", "start it, and update again");
         }
-        LockSupport.parkNanos(ns);
+        parts.time().sleep(TimeUnit.NANOSECONDS.toMillis(ns));
     }
 
     boolean isNodeStopping() {

@@ -1,0 +1,96 @@
+package io.gregor.plugins.internal.switching;
+
+import io.gregor.internal.node.EngineThread;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.osgi.framework.BundleException;
+
+/**
+ * Runs a plugin's lifecycle code on a separate thread with a timeout. If the code hangs, that thread is abandoned and
+ * the deployer continues. Shared: any thread; see {@code interrupt}.
+ */
+public final class PluginCalls {
+    /** How long a plugin's code may take to start or stop. */
+    public static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private final Duration limit;
+    private final Set<Thread> busy = ConcurrentHashMap.newKeySet();
+
+    public PluginCalls(Duration limit) {
+        this.limit = limit;
+    }
+
+    /** A call that did not return in time. */
+    public static final class Stuck extends Exception {
+        private static final long serialVersionUID = 1;
+
+        /** What to do about it. */
+        public static final String ADVICE = "see where that thread is (jstack), fix the bundle and deploy it again";
+
+        Stuck(String text) {
+            super(text);
+        }
+
+        /** Why, on one line. */
+        public String reason() {
+            return String.valueOf(getMessage());
+        }
+    }
+
+    /**
+     * Runs the code and waits for its result.
+     *
+     * @param plugin the plugin's name, for the thread name
+     * @param what describes the call in the timeout message
+     * @throws Stuck if it does not return in time, or the node stops meanwhile
+     */
+    public <T> T call(String plugin, String what, Callable<T> code) throws Stuck, BundleException {
+        FutureTask<T> task = new FutureTask<>(code);
+        Thread thread = EngineThread.daemon("gregor-plugin-" + plugin, () -> run(task));
+        busy.add(thread);
+        thread.start();
+        try {
+            return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            throw new Stuck(what + " does not return: waitedMs=" + limit.toMillis() + " thread=" + thread.getName());
+        } catch (InterruptedException stops) {
+            Thread.currentThread().interrupt();
+            throw new Stuck(what + " has not returned, and the node stops");
+        } catch (ExecutionException thrown) {
+            throw rethrown(Objects.requireNonNullElse(thrown.getCause(), thrown));
+        }
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } finally {
+            busy.remove(Thread.currentThread());
+        }
+    }
+
+    /** Interrupts all running calls, so that they do not delay the node's shutdown. */
+    public void interrupt() {
+        busy.forEach(Thread::interrupt);
+    }
+
+    private static BundleException rethrown(Throwable cause) {
+        if (cause instanceof BundleException fault) {
+            return fault;
+        }
+        if (cause instanceof RuntimeException fault) {
+            throw fault;
+        }
+        if (cause instanceof Error fault) {
+            throw fault;
+        }
+        return new BundleException("plugin threw", cause);
+    }
+}
