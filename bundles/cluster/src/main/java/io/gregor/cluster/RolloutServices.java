@@ -2,10 +2,10 @@ package io.gregor.cluster;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.cluster.internal.rollout.NodeRollouts;
-import io.gregor.cluster.internal.rollout.NodeServices;
-import io.gregor.cluster.internal.rollout.NodeUpdates;
 import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.rollout.SettingRollouts;
+import io.gregor.cluster.internal.update.NodeServices;
+import io.gregor.cluster.internal.update.NodeUpdates;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.cluster.PeerOperation;

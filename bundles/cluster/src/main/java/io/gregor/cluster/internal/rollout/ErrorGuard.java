@@ -2,6 +2,8 @@ package io.gregor.cluster.internal.rollout;
 
 import io.gregor.api.FilteredResponse;
 import io.gregor.api.RequestFilter;
+import io.gregor.cluster.internal.judge.ApiTraffic;
+import io.gregor.cluster.internal.judge.Traffic;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

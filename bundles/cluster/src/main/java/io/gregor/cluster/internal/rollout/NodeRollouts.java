@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.rollout;
 
+import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterNode;
@@ -24,16 +25,16 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
     public static final String OPERATION = "rollout";
 
     private final RolloutHost host;
-    private final Calls calls;
+    private final RolloutCalls calls;
     private final Participant participant;
     private final AtomicReference<@Nullable Steered> steered = new AtomicReference<>();
 
-    private record Steered(Steering steering, CompletableFuture<Rollouts.Result> result) {}
+    private record Steered(RolloutLeader leader, CompletableFuture<Rollouts.Result> result) {}
 
     /** Looks in {@code earlier}, the journal so far, for a rollout that a stop has interrupted. */
     public NodeRollouts(RolloutHost host, Peers peers, Journal journal, List<JournalEntry> earlier) {
         this.host = host;
-        this.calls = new Calls(peers);
+        this.calls = new RolloutCalls(peers);
         RolloutJournal own = new RolloutJournal(journal);
         this.participant = new Participant(host, calls, own, own.recover(earlier));
     }
@@ -43,7 +44,7 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
             String kind, Map<String, String> arguments, RolloutTerms terms, Consumer<String> progress) {
         participant.checkFree();
         Change change = host.kind(kind).read(arguments);
-        Steered next = new Steered(new Steering(host, calls, terms, progress), new CompletableFuture<>());
+        Steered next = new Steered(new RolloutLeader(host, calls, terms, progress), new CompletableFuture<>());
         if (!steered.compareAndSet(null, next)) {
             throw new IllegalArgumentException(
                     "another rollout is in progress; wait for it, or end it with rollout:abort");
@@ -52,7 +53,7 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
                 .completeAsync(
                         () -> {
                             try {
-                                return next.steering().run(change);
+                                return next.leader().run(change);
                             } finally {
                                 steered.set(null);
                             }
@@ -82,12 +83,12 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "no rollout is in progress; rollout:show shows the last one"));
         try {
-            return calls.send(open.steerer(), new Call(Call.Step.ABORT, open.rollout(), who, null))
+            return calls.send(open.steerer(), new RolloutCall(RolloutCall.Step.ABORT, open.rollout(), who, null))
                     .join()
                     .status()
                     .text();
         } catch (CompletionException lost) {
-            return calls.statuses(nodes(), Call.of(Call.Step.EXPIRE, open.rollout())).values().stream()
+            return calls.statuses(nodes(), RolloutCall.of(RolloutCall.Step.EXPIRE, open.rollout())).values().stream()
                     .filter(status -> status.rollout().equals(open.rollout()))
                     .map(Status::text)
                     .distinct()
@@ -97,11 +98,11 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
 
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
-        Call call = Calls.read(payload, Call.class);
+        RolloutCall call = JsonPayload.read(payload, RolloutCall.class);
         String rollout = call.rollout();
         CompletableFuture<?> ready =
-                call.step() == Call.Step.ABORT ? abortSteering(call) : CompletableFuture.completedFuture(call);
-        return ready.thenApply(done -> Calls.write(
+                call.step() == RolloutCall.Step.ABORT ? abortSteering(call) : CompletableFuture.completedFuture(call);
+        return ready.thenApply(done -> JsonPayload.write(
                 switch (call.step()) {
                     case PREPARE -> participant.prepare(rollout, Objects.requireNonNull(call.offer()));
                     case BEGIN -> participant.begin(rollout);
@@ -109,11 +110,12 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
                     case KEEP -> participant.keep(rollout);
                     case END -> participant.end(rollout, call.text());
                     case EXPIRE -> participant.expire(rollout);
-                    case STATUS, ABORT -> Reply.of(participant.status());
+                    case STATUS, ABORT -> RolloutReply.of(participant.status());
                 }));
     }
 
-    boolean isInProgress() {
+    /** Whether this node takes part in a rollout now. */
+    public boolean isInProgress() {
         return participant.status().open();
     }
 
@@ -121,7 +123,7 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
     public void close(long limitMs) {
         Steered own = steered.get();
         if (own != null) {
-            own.steering().abort("the steering node stops");
+            own.leader().abort("the steering node stops");
             host.await(own.result(), limitMs);
         }
         Status status = participant.status();
@@ -135,17 +137,17 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
         }
     }
 
-    private CompletableFuture<Rollouts.Result> abortSteering(Call call) {
+    private CompletableFuture<Rollouts.Result> abortSteering(RolloutCall call) {
         Steered own = steered.get();
-        if (own == null || !own.steering().id().equals(call.rollout())) {
+        if (own == null || !own.leader().id().equals(call.rollout())) {
             throw new IllegalArgumentException("it no longer steers rollout=" + call.rollout());
         }
-        own.steering().abort("aborted by " + call.text());
+        own.leader().abort("aborted by " + call.text());
         return own.result();
     }
 
     private Map<Integer, Status> statuses() {
-        return calls.statuses(nodes(), Call.of(Call.Step.STATUS, ""));
+        return calls.statuses(nodes(), RolloutCall.of(RolloutCall.Step.STATUS, ""));
     }
 
     private List<Integer> nodes() {

@@ -1,6 +1,8 @@
 package io.gregor.cluster.internal.rollout;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.internal.rollout.Candidate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ final class Participant {
     private static final long GUARD_LINGER_MS = 2_000;
 
     private final RolloutHost host;
-    private final Calls calls;
+    private final RolloutCalls calls;
     private final RolloutJournal journal;
     private volatile Status status;
 
@@ -35,7 +37,7 @@ final class Participant {
 
     private record Part(String who, List<Integer> nodes, Candidate candidate, ErrorGuard guard, Runnable removeGuard) {}
 
-    Participant(RolloutHost host, Calls calls, RolloutJournal journal, Status last) {
+    Participant(RolloutHost host, RolloutCalls calls, RolloutJournal journal, Status last) {
         this.host = host;
         this.calls = calls;
         this.journal = journal;
@@ -55,7 +57,7 @@ final class Participant {
         }
     }
 
-    synchronized Reply prepare(String rollout, Call.Offer offer) {
+    synchronized RolloutReply prepare(String rollout, RolloutCall.Offer offer) {
         checkFree();
         Candidate candidate = host.kind(offer.change().kind()).prepare(offer.change(), offer.terms());
         if (offer.terms().isDryRun()) {
@@ -79,10 +81,10 @@ final class Participant {
             renew();
             host.later(LEASE_MS, () -> checkLease(rollout));
         }
-        return new Reply(status, candidate.isNeeded(), candidate.effect(), -1, Traffic.NONE);
+        return new RolloutReply(status, candidate.isNeeded(), candidate.effect(), -1, Traffic.NONE);
     }
 
-    synchronized Reply begin(String rollout) {
+    synchronized RolloutReply begin(String rollout) {
         Part own = current(rollout);
         own.guard().beginTrial();
         own.candidate().begin();
@@ -90,10 +92,10 @@ final class Participant {
                 + own.candidate().effect());
         journal.add(own.who(), status);
         renew();
-        return Reply.of(status);
+        return RolloutReply.of(status);
     }
 
-    synchronized Reply poll(String rollout) {
+    synchronized RolloutReply poll(String rollout) {
         Part own = current(rollout);
         renew();
         long uses = own.candidate().uses().orElse(-1);
@@ -101,7 +103,7 @@ final class Participant {
         if (!fault.isEmpty()) {
             throw new IllegalArgumentException(fault);
         }
-        return new Reply(
+        return new RolloutReply(
                 status,
                 own.candidate().isNeeded(),
                 own.guard().hidden(),
@@ -109,36 +111,36 @@ final class Participant {
                 own.guard().reveal(Traffic.of(host.totals())));
     }
 
-    synchronized Reply keep(String rollout) {
+    synchronized RolloutReply keep(String rollout) {
         if (!hasKept(status, rollout)) {
             current(rollout).candidate().keep();
             status = status.asKept();
             renew();
         }
-        return Reply.of(status);
+        return RolloutReply.of(status);
     }
 
-    synchronized Reply end(String rollout, String result) {
+    synchronized RolloutReply end(String rollout, String result) {
         if (isOpen(rollout)) {
             Part own = current(rollout);
             String text = result;
             try {
                 own.candidate().close();
             } catch (RuntimeException fault) {
-                text = "not restored, restart this node: " + Calls.reason(fault) + "; " + result;
+                text = "not restored, restart this node: " + CallFaults.reason(fault) + "; " + result;
             }
             part = null;
             status = status.ended(text);
             journal.add(own.who(), status);
             host.later(GUARD_LINGER_MS, own.removeGuard());
         }
-        return Reply.of(status);
+        return RolloutReply.of(status);
     }
 
     /** Ends the rollout without the steering node. */
-    synchronized Reply expire(String rollout) {
+    synchronized RolloutReply expire(String rollout) {
         if (!isOpen(rollout)) {
-            return Reply.of(status);
+            return RolloutReply.of(status);
         }
         int steerer = status.steerer();
         String lost = "the steering node " + steerer + " was lost";
@@ -146,7 +148,7 @@ final class Participant {
                 .filter(node -> node != steerer)
                 .toList();
         if (!status.kept()
-                && calls.statuses(asked, Call.of(Call.Step.STATUS, rollout)).values().stream()
+                && calls.statuses(asked, RolloutCall.of(RolloutCall.Step.STATUS, rollout)).values().stream()
                         .noneMatch(other -> hasKept(other, rollout))) {
             return end(rollout, "rolled back: " + lost);
         }
@@ -156,7 +158,8 @@ final class Participant {
         } catch (RuntimeException fault) {
             return end(
                     rollout,
-                    "incomplete: " + lost + ", and the change is kept elsewhere but not here: " + Calls.reason(fault));
+                    "incomplete: " + lost + ", and the change is kept elsewhere but not here: "
+                            + CallFaults.reason(fault));
         }
     }
 

@@ -1,4 +1,7 @@
-/** Steers rollouts, takes part in them and judges them. What a plugin is does not belong here. */
+/**
+ * Leads rollouts, and takes part in them under a lease. Judging a node belongs in {@code judge}, and what a plugin is in
+ * the bundle {@code plugins}.
+ */
 @NullMarked
 package io.gregor.cluster.internal.rollout;
 

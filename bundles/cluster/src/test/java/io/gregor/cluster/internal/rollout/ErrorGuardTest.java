@@ -2,6 +2,7 @@ package io.gregor.cluster.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.testing.FakeFilteredRequest;
 import io.gregor.testing.FakeFilteredResponse;
 import io.gregor.testing.ManualTime;

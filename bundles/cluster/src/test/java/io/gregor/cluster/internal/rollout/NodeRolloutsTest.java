@@ -41,7 +41,7 @@ class NodeRolloutsTest {
 
     @ParameterizedTest
     @CsvSource({"PREPARE, 3, refused", "BEGIN, 3, rolled back", "KEEP, 9, rolled back"})
-    void refusalOfOneNodeFreesAll(Call.Step step, int node, String result) {
+    void refusalOfOneNodeFreesAll(RolloutCall.Step step, int node, String result) {
         cluster.node(node).before.put(step, REFUSE);
 
         assertThat(cluster.rollOut()).startsWith(result).endsWith("node " + node + ": no");
@@ -53,7 +53,7 @@ class NodeRolloutsTest {
 
     @Test
     void nodeThatCannotKeepIsNamedAndGetsTheChangeNextTime() {
-        cluster.node(3).before.put(Call.Step.KEEP, REFUSE);
+        cluster.node(3).before.put(RolloutCall.Step.KEEP, REFUSE);
         assertThat(cluster.rollOut()).isEqualTo("incomplete: a=b nodes=1,2,9; node 3: no; roll it out again");
 
         cluster.node(3).before.clear();
@@ -79,7 +79,7 @@ class NodeRolloutsTest {
 
     @Test
     void othersFollowTheFirstNodeThatKeptWhenTheSteeringNodeIsLost() {
-        cluster.node(2).before.put(Call.Step.KEEP, () -> cluster.node(1).isCutOff = true);
+        cluster.node(2).before.put(RolloutCall.Step.KEEP, () -> cluster.node(1).isCutOff = true);
         cluster.rollOut();
 
         cluster.pass(Participant.LEASE_MS);
@@ -115,7 +115,7 @@ class NodeRolloutsTest {
         cluster.node(2)
                 .before
                 .put(
-                        Call.Step.PREPARE,
+                        RolloutCall.Step.PREPARE,
                         () -> second.add(cluster.rollOut(3, SimulatedCluster.terms(Set.of(), false, false))));
 
         assertThat(cluster.rollOut()).startsWith("rolled out");

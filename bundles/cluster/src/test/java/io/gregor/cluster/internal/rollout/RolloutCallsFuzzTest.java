@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.cluster.internal.call.JsonPayload;
+import io.gregor.cluster.internal.judge.ApiTraffic;
+import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.testing.Fuzzer;
@@ -20,26 +23,28 @@ class RolloutCallsFuzzTest {
     static Stream<Object> messages() {
         RolloutTerms terms = new RolloutTerms("jane", 30, 1, 2, Set.of(3), true, false, false);
         return Stream.of(
-                new Call(
-                        Call.Step.PREPARE,
+                new RolloutCall(
+                        RolloutCall.Step.PREPARE,
                         "r",
                         "",
-                        new Call.Offer(new Change("settings", "title", Map.of("a", "1")), terms, 1, List.of(1, 2))),
-                new Reply(Status.NONE, true, "text", 4, new Traffic(Map.of("Produce", ApiTraffic.NONE))));
+                        new RolloutCall.Offer(
+                                new Change("settings", "title", Map.of("a", "1")), terms, 1, List.of(1, 2))),
+                new RolloutReply(Status.NONE, true, "text", 4, new Traffic(Map.of("Produce", ApiTraffic.NONE))));
     }
 
     @Test
     void nullIsNoMessage() {
-        assertThatThrownBy(() -> Calls.read("null".getBytes(UTF_8), Reply.class))
+        assertThatThrownBy(() -> JsonPayload.read("null".getBytes(UTF_8), RolloutReply.class))
                 .isInstanceOf(UncheckedIOException.class);
     }
 
     @ParameterizedTest
     @MethodSource("messages")
     void aMessageIsRefusedOrSurvivesARoundTrip(Object sample) {
-        Fuzzer.of(List.of(Calls.write(sample)))
+        Fuzzer.of(List.of(JsonPayload.write(sample)))
                 .refusing(UncheckedIOException.class)
-                .<Object>check(input -> Calls.read(input, sample.getClass()), (input, message) -> assertThat(message)
-                        .isEqualTo(Calls.read(Calls.write(message), sample.getClass())));
+                .<Object>check(
+                        input -> JsonPayload.read(input, sample.getClass()), (input, message) -> assertThat(message)
+                                .isEqualTo(JsonPayload.read(JsonPayload.write(message), sample.getClass())));
     }
 }

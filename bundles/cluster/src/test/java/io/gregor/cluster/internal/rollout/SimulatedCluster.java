@@ -1,6 +1,8 @@
 package io.gregor.cluster.internal.rollout;
 
 import io.gregor.api.RequestFilter;
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
@@ -31,47 +33,47 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 
 /** Three brokers and a controller on one thread, with a clock that moves when a rollout waits. Owned by the test's thread. */
-final class SimulatedCluster {
-    static final int CONTROLLER = 9;
+public final class SimulatedCluster {
+    public static final int CONTROLLER = 9;
 
-    final ManualTime time = new ManualTime();
-    final List<String> progress = new ArrayList<>();
-    final Map<Integer, Node> nodes = new TreeMap<>();
-    int second;
+    public final ManualTime time = new ManualTime();
+    public final List<String> progress = new ArrayList<>();
+    public final Map<Integer, Node> nodes = new TreeMap<>();
+    public int second;
     private final List<Task> tasks = new ArrayList<>();
 
     private record Task(long dueMs, Runnable work) {}
 
     /** What a node serves in a second. */
-    record Load(int requests, int meanMs, Errors error, int errors, int connections) {
-        static final Load USUAL = of(100, 2);
+    public record Load(int requests, int meanMs, Errors error, int errors, int connections) {
+        public static final Load USUAL = of(100, 2);
 
-        static Load of(int requests, int meanMs) {
+        public static Load of(int requests, int meanMs) {
             return new Load(requests, meanMs, Errors.NONE, 0, 0);
         }
 
-        static Load failing(Errors error, int errors) {
+        public static Load failing(Errors error, int errors) {
             return new Load(100, 2, error, errors, 0);
         }
     }
 
-    SimulatedCluster() {
+    public SimulatedCluster() {
         List.of(1, 2, 3, CONTROLLER).forEach(id -> nodes.put(id, new Node(id)));
     }
 
-    static RolloutTerms terms(Set<Integer> skipped, boolean allowsIdle, boolean isDryRun) {
+    public static RolloutTerms terms(Set<Integer> skipped, boolean allowsIdle, boolean isDryRun) {
         return new RolloutTerms("alice", 10_000, 1, 2, skipped, true, allowsIdle, isDryRun);
     }
 
-    Node node(int id) {
+    public Node node(int id) {
         return nodes.get(id);
     }
 
-    String rollOut() {
+    public String rollOut() {
         return rollOut(1, terms(Set.of(), false, false));
     }
 
-    String rollOut(int steerer, RolloutTerms terms) {
+    public String rollOut(int steerer, RolloutTerms terms) {
         return node(steerer)
                 .rollouts
                 .start("test", Map.of(), terms, progress::add)
@@ -79,18 +81,18 @@ final class SimulatedCluster {
                 .text();
     }
 
-    List<Integer> having() {
+    public List<Integer> having() {
         return nodes.values().stream()
                 .filter(node -> node.has)
                 .map(node -> node.id)
                 .toList();
     }
 
-    void after(long ms, Runnable work) {
+    public void after(long ms, Runnable work) {
         tasks.add(new Task(time.milliseconds() + ms, work));
     }
 
-    void pass(long ms) {
+    public void pass(long ms) {
         for (long passed = 0; passed < ms; passed += 1_000) {
             time.advanceMs(1_000);
             second++;
@@ -104,19 +106,19 @@ final class SimulatedCluster {
     }
 
     /** Everything around the rollouts of one node. */
-    final class Node implements RolloutHost, Peers, Journal, RolloutKind, Candidate {
-        final int id;
-        final List<JournalEntry> journal = new ArrayList<>();
-        final Map<Call.Step, Runnable> before = new EnumMap<>(Call.Step.class);
-        NodeRollouts rollouts;
-        Supplier<PeerOperation> updates = () -> rollouts;
-        Function<Node, Load> load = node -> Load.USUAL;
+    public final class Node implements RolloutHost, Peers, Journal, RolloutKind, Candidate {
+        public final int id;
+        public final List<JournalEntry> journal = new ArrayList<>();
+        final Map<RolloutCall.Step, Runnable> before = new EnumMap<>(RolloutCall.Step.class);
+        public NodeRollouts rollouts;
+        public Supplier<PeerOperation> updates = () -> rollouts;
+        public Function<Node, Load> load = node -> Load.USUAL;
         boolean isGregor = true;
         boolean isFenced;
-        boolean isCutOff;
-        boolean has;
+        public boolean isCutOff;
+        public boolean has;
         boolean isKept;
-        int secondsWithChange;
+        public int secondsWithChange;
         int filters;
         private final Map<Errors, Long> results = new EnumMap<>(Errors.class);
         private long requests;
@@ -133,7 +135,7 @@ final class SimulatedCluster {
             rollouts = new NodeRollouts(this, this, this, List.copyOf(journal));
         }
 
-        void resetCounters() {
+        public void resetCounters() {
             results.clear();
             requests = 0;
             ns = 0;
@@ -214,7 +216,8 @@ final class SimulatedCluster {
                 boolean isRollout = operation.equals(NodeRollouts.OPERATION);
                 if (isRollout) {
                     node(to).before
-                            .getOrDefault(Calls.read(payload, Call.class).step(), () -> {})
+                            .getOrDefault(
+                                    JsonPayload.read(payload, RolloutCall.class).step(), () -> {})
                             .run();
                 }
                 return isCutOff || node(to).isCutOff
@@ -223,7 +226,7 @@ final class SimulatedCluster {
                         : (isRollout ? node(to).rollouts : node(to).updates.get())
                                 .run(operation, id, payload)
                                 .exceptionally(fault -> {
-                                    throw new PeerException(PeerException.Kind.FAILED, to, Calls.reason(fault));
+                                    throw new PeerException(PeerException.Kind.FAILED, to, CallFaults.reason(fault));
                                 });
             } catch (IllegalArgumentException refused) {
                 return CompletableFuture.failedFuture(

@@ -1,7 +1,8 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.cluster.internal.rollout.SimulatedCluster;
 import io.gregor.cluster.internal.rollout.SimulatedCluster.Load;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The recent traffic of the nodes, in slices of about a second. Owned by the steering thread. */
+/** The recent traffic of the nodes, in slices of about a second. Owned by the leading thread. */
 final class TrafficHistory {
     static final int SLICES = 30;
 

@@ -1,7 +1,8 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.cluster.internal.call.Members;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.rollout.RolloutTerms;
@@ -12,14 +13,14 @@ import java.util.Set;
 import org.apache.kafka.image.ClusterImage;
 import org.junit.jupiter.api.Test;
 
-class MembersTest {
+class RolloutNodesTest {
     private static final RolloutTerms TERMS = new RolloutTerms("alice", 10_000, 1, 2, Set.of(), false, true, false);
 
     @Test
     void aBrokerWithoutMetadataDoesNotTakeItselfForTheWholeCluster() {
         NodeConfig config = FakeNodeConfig.of(Map.of());
-        List<ClusterNode> known = new io.gregor.cluster.internal.call.Members(ClusterImage.EMPTY, config).nodes();
+        List<ClusterNode> known = new Members(ClusterImage.EMPTY, config).nodes();
 
-        assertThatThrownBy(() -> Members.of(known, TERMS)).hasMessageContaining("still starts");
+        assertThatThrownBy(() -> RolloutNodes.of(known, TERMS)).hasMessageContaining("still starts");
     }
 }

@@ -1,5 +1,6 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.update;
 
+import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.internal.plugin.Updates.Change;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

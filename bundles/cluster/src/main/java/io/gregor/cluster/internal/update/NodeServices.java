@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.update;
 
 /** Finds the services that an update can replace, also after it has stopped this bundle. Shared: any thread. */
 public interface NodeServices {

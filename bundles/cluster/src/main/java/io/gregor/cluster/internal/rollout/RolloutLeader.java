@@ -1,13 +1,15 @@
 package io.gregor.cluster.internal.rollout;
 
-import static io.gregor.cluster.internal.rollout.Watch.SLICE_MS;
-import static io.gregor.cluster.internal.rollout.Watch.seconds;
+import static io.gregor.cluster.internal.judge.Watch.SLICE_MS;
+import static io.gregor.cluster.internal.judge.Watch.seconds;
 
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.judge.RolloutNodes;
+import io.gregor.cluster.internal.judge.Watch;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.internal.rollout.Rollouts.Result;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,10 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Runs one rollout. Owned by the steering thread; any thread may call {@link #abort}.
+ * Leads one rollout; messages call its node the steering node. Owned by the leading thread; any thread may call {@link #abort}.
  *
  * <pre>
  *  all nodes check ──▶ all are measured ──▶ one after the other tries ──▶ all keep
@@ -29,26 +30,26 @@ import java.util.stream.Collectors;
  *
  * <p>The nodes are asked in the order of their ids, so the first one decides between two rollouts that start at once.
  */
-final class Steering implements Watch.Nodes {
+final class RolloutLeader implements Watch.Nodes {
     private final String id =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     private final RolloutHost host;
-    private final Calls calls;
+    private final RolloutCalls calls;
     private final RolloutTerms terms;
-    private final Members members;
+    private final RolloutNodes members;
     private final Consumer<String> progress;
     private final CompletableFuture<String> aborted = new CompletableFuture<>();
     private final List<Integer> asked = new ArrayList<>();
-    private final Map<Integer, Reply> replies = new TreeMap<>();
+    private final Map<Integer, RolloutReply> replies = new TreeMap<>();
     private final Map<Integer, Long> beganMs = new HashMap<>();
     private long renewedMs;
 
-    Steering(RolloutHost host, Calls calls, RolloutTerms terms, Consumer<String> progress) {
+    RolloutLeader(RolloutHost host, RolloutCalls calls, RolloutTerms terms, Consumer<String> progress) {
         this.host = host;
         this.calls = calls;
         this.terms = terms;
         this.progress = progress;
-        this.members = Members.of(calls.peers().nodes(), terms);
+        this.members = RolloutNodes.of(calls.peers().nodes(), terms);
         this.renewedMs = host.time().hiResClockMs();
     }
 
@@ -65,10 +66,7 @@ final class Steering implements Watch.Nodes {
         try {
             prepare(change);
         } catch (RuntimeException refused) {
-            return end(
-                    false,
-                    "refused, nothing has changed: " + Calls.reason(refused)
-                            + (Calls.isUnreachable(refused) ? "; --skip leaves a node out" : ""));
+            return end(false, CallFaults.refusal(refused));
         }
         if (terms.isDryRun()) {
             return new Result(true, "dry run: the nodes accept it, nothing has changed");
@@ -76,7 +74,7 @@ final class Steering implements Watch.Nodes {
         try {
             tryOnAll();
         } catch (RuntimeException worse) {
-            return end(false, "rolled back: " + Calls.reason(worse));
+            return end(false, "rolled back: " + CallFaults.reason(worse));
         }
         return keep(change);
     }
@@ -84,8 +82,11 @@ final class Steering implements Watch.Nodes {
     private void prepare(Change change) {
         progress.accept("rollout " + id + ": " + change.title());
         members.leftOut().forEach((node, why) -> say(node, "left out: " + why));
-        Call call =
-                new Call(Call.Step.PREPARE, id, "", new Call.Offer(change, terms, members.steerer(), members.ids()));
+        RolloutCall call = new RolloutCall(
+                RolloutCall.Step.PREPARE,
+                id,
+                "",
+                new RolloutCall.Offer(change, terms, members.leader(), members.ids()));
         for (int node : members.ids()) {
             if (!terms.isDryRun()) {
                 asked.add(node);
@@ -96,14 +97,14 @@ final class Steering implements Watch.Nodes {
     }
 
     private void tryOnAll() {
-        if (replies.values().stream().noneMatch(Reply::needed)) {
+        if (replies.values().stream().noneMatch(RolloutReply::needed)) {
             return;
         }
         progress.accept("measuring all nodes before the change");
         Watch watch = new Watch(this, members, terms, host.time());
         for (int node : members.trialOrder(watch.measure())) {
             if (reply(node).needed()) {
-                call(node, Call.of(Call.Step.BEGIN, id));
+                call(node, RolloutCall.of(RolloutCall.Step.BEGIN, id));
                 beganMs.put(node, nowMs());
                 watch.observe(node);
             }
@@ -122,8 +123,8 @@ final class Steering implements Watch.Nodes {
     public Map<Integer, Watch.Reading> read() {
         renewedMs = nowMs();
         Map<Integer, Watch.Reading> readings = new TreeMap<>();
-        calls.sendAll(asked, Call.of(Call.Step.POLL, id)).forEach((node, polled) -> {
-            Reply reply = polled.join();
+        calls.sendAll(asked, RolloutCall.of(RolloutCall.Step.POLL, id)).forEach((node, polled) -> {
+            RolloutReply reply = polled.join();
             replies.put(node, reply);
             readings.put(node, new Watch.Reading(reply.traffic(), reply.uses(), reply.text()));
         });
@@ -137,59 +138,59 @@ final class Steering implements Watch.Nodes {
         boolean isDecided = false;
         for (int node : members.keepOrder()) {
             try {
-                call(node, Call.of(Call.Step.KEEP, id));
+                call(node, RolloutCall.of(RolloutCall.Step.KEEP, id));
                 kept.add(node);
             } catch (RuntimeException fault) {
-                if (!isDecided && !Calls.isUnreachable(fault)) {
-                    return end(false, "rolled back: " + Calls.reason(fault));
+                if (!isDecided && !CallFaults.isUnreachable(fault)) {
+                    return end(false, "rolled back: " + CallFaults.reason(fault));
                 }
-                faults.add(Calls.reason(fault));
+                faults.add(CallFaults.reason(fault));
             }
             isDecided = true;
         }
         beganMs.clear();
-        String where = change.title() + " nodes=" + list(kept)
-                + (members.leftOut().isEmpty()
-                        ? ""
-                        : " leftOut=" + list(members.leftOut().keySet()));
+        String where = change.title() + " " + members.describe(kept);
         return faults.isEmpty()
                 ? end(true, "rolled out: " + where)
                 : end(false, "incomplete: " + where + "; " + String.join("; ", faults) + "; roll it out again");
     }
 
     private Result end(boolean isDone, String text) {
-        calls.statuses(asked, new Call(Call.Step.END, id, text, null)).forEach((node, status) -> {
-            Long sinceMs = beganMs.get(node);
-            if (status.text().equals(text)) {
-                if (sinceMs != null) {
-                    say(node, "rolled back after " + seconds(nowMs() - sinceMs));
-                }
-            } else if (status.rollout().equals(id)) {
-                say(node, status.text());
-            } else if (replies.containsKey(node)) {
-                say(
-                        node,
-                        "no response; it ends its part by itself after " + seconds(Participant.LEASE_MS)
-                                + ", or when it restarts");
-            }
-        });
+        calls.statuses(asked, new RolloutCall(RolloutCall.Step.END, id, text, null))
+                .forEach((node, status) -> {
+                    Long sinceMs = beganMs.get(node);
+                    if (status.text().equals(text)) {
+                        if (sinceMs != null) {
+                            say(node, "rolled back after " + seconds(nowMs() - sinceMs));
+                        }
+                    } else if (status.rollout().equals(id)) {
+                        say(node, status.text());
+                    } else if (replies.containsKey(node)) {
+                        say(
+                                node,
+                                "no response; it ends its part by itself after " + seconds(Participant.LEASE_MS)
+                                        + ", or when it restarts");
+                    }
+                });
         return new Result(isDone, text);
     }
 
     /** Renews the leases of the other nodes while it waits. */
-    private Reply call(int node, Call call) {
-        CompletableFuture<Reply> reply = calls.send(node, call);
+    private RolloutReply call(int node, RolloutCall call) {
+        CompletableFuture<RolloutReply> reply = calls.send(node, call);
         while (!reply.isDone()) {
             host.await(reply, SLICE_MS);
             if (nowMs() - renewedMs >= SLICE_MS) {
                 renewedMs = nowMs();
-                calls.sendAll(asked.stream().filter(other -> other != node).toList(), Call.of(Call.Step.POLL, id));
+                calls.sendAll(
+                        asked.stream().filter(other -> other != node).toList(),
+                        RolloutCall.of(RolloutCall.Step.POLL, id));
             }
         }
         return reply.join();
     }
 
-    private Reply reply(int node) {
+    private RolloutReply reply(int node) {
         return Objects.requireNonNull(replies.get(node));
     }
 
@@ -200,9 +201,5 @@ final class Steering implements Watch.Nodes {
 
     private long nowMs() {
         return host.time().hiResClockMs();
-    }
-
-    static String list(Collection<Integer> nodes) {
-        return nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the result for {@code END}, the user for {@code ABORT}
  * @param offer only for {@code PREPARE}
  */
-record Call(Step step, String rollout, String text, @Nullable Offer offer) {
+record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer) {
     enum Step {
         PREPARE,
         BEGIN,
@@ -27,7 +27,7 @@ record Call(Step step, String rollout, String text, @Nullable Offer offer) {
     /** A change, with the node that steers it and all that take part. Immutable. */
     record Offer(Change change, RolloutTerms terms, int steerer, List<Integer> nodes) {}
 
-    static Call of(Step step, String rollout) {
-        return new Call(step, rollout, "", null);
+    static RolloutCall of(Step step, String rollout) {
+        return new RolloutCall(step, rollout, "", null);
     }
 }

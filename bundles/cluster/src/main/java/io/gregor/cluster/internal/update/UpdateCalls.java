@@ -1,13 +1,16 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.update;
 
-import io.gregor.cluster.internal.rollout.UpdateCall.Answer;
+import io.gregor.cluster.internal.call.JsonPayload;
+import io.gregor.cluster.internal.judge.Watch;
+import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.cluster.internal.update.UpdateCall.Answer;
 import io.gregor.internal.cluster.Peers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Calls nodes whose bundles are being replaced, from a node whose bundles may be. Immutable. */
+/** RolloutCalls nodes whose bundles are being replaced, from a node whose bundles may be. Immutable. */
 record UpdateCalls(RolloutHost host, NodeServices services) {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final long RETRY_MS = 250;
@@ -19,8 +22,8 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
 
     CompletableFuture<Answer> send(int node, UpdateCall call) {
         return services.find(Peers.class)
-                .callWithSecret(node, NodeUpdates.OPERATION, Calls.write(call), TIMEOUT)
-                .thenApply(bytes -> Calls.read(bytes, Answer.class));
+                .callWithSecret(node, NodeUpdates.OPERATION, JsonPayload.write(call), TIMEOUT)
+                .thenApply(bytes -> JsonPayload.read(bytes, Answer.class));
     }
 
     Answer ask(int node, UpdateCall call) {

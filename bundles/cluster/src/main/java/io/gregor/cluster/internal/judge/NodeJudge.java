@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import io.gregor.internal.rollout.RolloutTerms;
 import java.util.ArrayDeque;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Decides whether a node does worse with a change. Owned by the steering thread.
+ * Decides whether a node does worse with a change. Owned by the leading thread.
  *
  * <p>Loads differ, so the node is expected to do as it did before, API by API. Whatever has become worse on the other
  * nodes meanwhile is excused. No single slice decides, however bad it is: pauses and bursts are noise.

@@ -1,10 +1,14 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.update;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import io.gregor.cluster.internal.rollout.UpdateCall.Answer;
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.judge.RolloutNodes;
+import io.gregor.cluster.internal.judge.Watch;
+import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.cluster.internal.update.UpdateCall.Answer;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.plugin.Updates.Change;
@@ -29,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads one update of the cluster, or one undo. Owned by the steering thread.
+ * Leads one update of the cluster, or one undo. Owned by the leading thread.
  *
  * <pre>
  *  all do a dry run ──▶ all are measured ──▶ one after the other updates and is watched ──▶ this node updates
@@ -39,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * <p>This node is last and is not watched: its update may stop this bundle, and an undo would then uninstall the code
  * that leads. An undo deletes the release that it leaves, so it cannot go back, and no node is watched.
  */
-final class UpdateSteering implements Watch.Nodes {
-    private static final Logger LOGGER = LoggerFactory.getLogger(UpdateSteering.class);
+final class UpdateLeader implements Watch.Nodes {
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.cluster.internal.rollout.UpdateSteering");
     private static final String SUBJECT = "release of the cluster";
     private static final long HANDLER_WATCH_MS = 5_000;
 
@@ -65,7 +69,7 @@ final class UpdateSteering implements Watch.Nodes {
     private String target = "";
 
     /** An empty distribution means an undo. */
-    UpdateSteering(
+    UpdateLeader(
             RolloutHost host,
             NodeServices services,
             String distribution,
@@ -80,21 +84,15 @@ final class UpdateSteering implements Watch.Nodes {
     }
 
     Result run() {
-        Members members;
+        RolloutNodes members;
         try {
-            members = Members.of(services.find(Peers.class).nodes(), terms);
+            members = RolloutNodes.of(services.find(Peers.class).nodes(), terms);
             survey(members);
             check();
         } catch (RuntimeException refused) {
-            return end(
-                    false,
-                    "refused, nothing has changed: " + Calls.reason(refused)
-                            + (Calls.isUnreachable(refused) ? "; --skip leaves a node out" : ""));
+            return end(false, CallFaults.refusal(refused));
         }
-        String where = target + " nodes=" + Steering.list(needed)
-                + (members.leftOut().isEmpty()
-                        ? ""
-                        : " leftOut=" + Steering.list(members.leftOut().keySet()));
+        String where = target + " " + members.describe(needed);
         if (terms.isDryRun()) {
             return new Result(true, "dry run: the nodes accept " + where + ", nothing has changed");
         }
@@ -102,17 +100,17 @@ final class UpdateSteering implements Watch.Nodes {
         try {
             changeAll(members);
         } catch (RuntimeException worse) {
-            return isUndo() ? incomplete(Calls.reason(worse)) : goBack(Calls.reason(worse));
+            return isUndo() ? incomplete(CallFaults.reason(worse)) : goBack(CallFaults.reason(worse));
         }
         return end(true, (isUndo() ? "undone: " : "updated: ") + where);
     }
 
     /** Each leading node says so before it asks, so of two that start at once, at least one gives up. */
-    private void survey(Members members) {
+    private void survey(RolloutNodes members) {
         members.leftOut().forEach((node, why) -> say(node, "left out: " + why));
         for (int node : members.ids()) {
             Answer answer = calls.send(node, UpdateCall.STATUS).join();
-            if (answer.leading() && node != members.steerer()) {
+            if (answer.leading() && node != members.leader()) {
                 throw new IllegalArgumentException("node " + node + " leads another update; wait for it");
             }
             before.put(node, answer.running());
@@ -171,9 +169,9 @@ final class UpdateSteering implements Watch.Nodes {
         say(node, line.toString());
     }
 
-    private void changeAll(Members members) {
+    private void changeAll(RolloutNodes members) {
         List<Integer> others =
-                needed.stream().filter(node -> node != members.steerer()).toList();
+                needed.stream().filter(node -> node != members.leader()).toList();
         if (isUndo()) {
             others.forEach(this::change);
         } else if (!others.isEmpty()) {
@@ -187,8 +185,8 @@ final class UpdateSteering implements Watch.Nodes {
                 }
             }
         }
-        if (needed.contains(members.steerer())) {
-            change(members.steerer());
+        if (needed.contains(members.leader())) {
+            change(members.leader());
         }
     }
 
@@ -212,7 +210,7 @@ final class UpdateSteering implements Watch.Nodes {
                     take(node, step("", now.running(), false));
                 }
             } catch (RuntimeException fault) {
-                faults.add("not taken back: " + Calls.reason(fault));
+                faults.add("not taken back: " + CallFaults.reason(fault));
             }
         }
         return faults.isEmpty()

@@ -1,9 +1,10 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.rollout.RolloutTerms;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,15 +12,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The nodes that take part in a rollout. Immutable.
+ * The nodes that take part in a rollout, or in an update of the cluster. Immutable.
  *
  * @param leftOut why each of the others does not
  */
-record Members(int steerer, List<Integer> ids, Set<Integer> brokers, Map<Integer, String> leftOut) {
+public record RolloutNodes(int leader, List<Integer> ids, Set<Integer> brokers, Map<Integer, String> leftOut) {
     /** Selects them; throws {@link IllegalArgumentException} if the cluster is not fit for a rollout. */
-    static Members of(List<ClusterNode> all, RolloutTerms terms) {
+    public static RolloutNodes of(List<ClusterNode> all, RolloutTerms terms) {
         ClusterNode local =
                 all.stream().filter(ClusterNode::isLocal).findFirst().orElseThrow();
         if (!local.roles().contains(Role.BROKER)) {
@@ -50,7 +52,6 @@ record Members(int steerer, List<Integer> ids, Set<Integer> brokers, Map<Integer
             }
             if (terms.skipped().contains(node.id())) {
                 leftOut.put(node.id(), "skipped");
-
             } else if (!node.isGregor()) {
                 leftOut.put(node.id(), "it runs Kafka or an earlier release");
             } else if (node.isFenced()) {
@@ -63,24 +64,33 @@ record Members(int steerer, List<Integer> ids, Set<Integer> brokers, Map<Integer
                 }
             }
         }
-        return new Members(local.id(), ids, brokers, leftOut);
+        return new RolloutNodes(local.id(), ids, brokers, leftOut);
     }
 
-    /** Brokers with traffic come first. Among them the steering node is last, so that a bad change spares it. */
-    List<Integer> trialOrder(Predicate<Integer> hasTraffic) {
+    /** Brokers with traffic come first. Among them the leading node is last, so that a bad change spares it. */
+    public List<Integer> trialOrder(Predicate<Integer> hasTraffic) {
         return ids.stream()
                 .sorted(Comparator.comparing((Integer id) -> !brokers.contains(id))
                         .thenComparing(id -> !hasTraffic.test(id))
-                        .thenComparing(id -> id == steerer))
+                        .thenComparing(id -> id == leader))
                 .toList();
     }
 
-    /** Every node must be able to ask the first one that keeps the change, also if the steering node is lost. */
-    List<Integer> keepOrder() {
+    /** Every node must be able to ask the first one that keeps the change, also if the leading node is lost. */
+    public List<Integer> keepOrder() {
         return ids.stream()
                 .sorted(Comparator.comparing((Integer id) -> brokers.contains(id))
-                        .thenComparing(id -> id == steerer))
+                        .thenComparing(id -> id == leader))
                 .toList();
+    }
+
+    /** For a result: the nodes that have changed, and those that were left out. */
+    public String describe(Collection<Integer> changed) {
+        return "nodes=" + list(changed) + (leftOut.isEmpty() ? "" : " leftOut=" + list(leftOut.keySet()));
+    }
+
+    private static String list(Collection<Integer> nodes) {
+        return nodes.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /** The other nodes of the same role: those without the change, as long as there are any. */

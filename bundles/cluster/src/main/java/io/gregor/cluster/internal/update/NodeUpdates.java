@@ -1,7 +1,12 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.update;
 
-import io.gregor.cluster.internal.rollout.UpdateCall.Answer;
-import io.gregor.cluster.internal.rollout.UpdateCall.Last;
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.call.JsonPayload;
+import io.gregor.cluster.internal.judge.Traffic;
+import io.gregor.cluster.internal.rollout.NodeRollouts;
+import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.cluster.internal.update.UpdateCall.Answer;
+import io.gregor.cluster.internal.update.UpdateCall.Last;
 import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.handover.ClusterUpdateState;
@@ -54,7 +59,7 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
                         return new Result(false, "this node leads another update; wait for it");
                     }
                     try {
-                        return new UpdateSteering(host, services, distribution, terms, progress).run();
+                        return new UpdateLeader(host, services, distribution, terms, progress).run();
                     } finally {
                         state.isLeading().set(false);
                     }
@@ -68,7 +73,8 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
         List<CompletableFuture<NodeRelease>> asked = services.find(Peers.class).nodes().stream()
                 .map(node -> calls.send(node.id(), UpdateCall.STATUS)
                         .thenApply(answer -> release(node.id(), answer))
-                        .exceptionally(fault -> new NodeRelease(node.id(), "", "", "unknown: " + Calls.reason(fault))))
+                        .exceptionally(
+                                fault -> new NodeRelease(node.id(), "", "", "unknown: " + CallFaults.reason(fault))))
                 .toList();
         return asked.stream().map(CompletableFuture::join).toList();
     }
@@ -80,13 +86,13 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
 
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
-        UpdateCall.Step step = Calls.read(payload, UpdateCall.class).begin();
+        UpdateCall.Step step = JsonPayload.read(payload, UpdateCall.class).begin();
         Last last = step == null ? last() : begin(step);
         // Read after the outcome, so that the versions are not older than it.
         Updates updates = services.find(Updates.class);
         Updates.Status status = updates.status();
         Updates.Release previous = status.previous();
-        return CompletableFuture.completedFuture(Calls.write(new Answer(
+        return CompletableFuture.completedFuture(JsonPayload.write(new Answer(
                 status.running().version(),
                 previous == null ? "" : previous.version(),
                 state.isLeading().get(),

@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import io.gregor.internal.rollout.RolloutTerms;
 import java.util.LinkedHashMap;
@@ -11,10 +11,10 @@ import org.apache.kafka.common.utils.Time;
 
 /**
  * Measures all nodes, and watches each one that gets a change. It throws {@link IllegalArgumentException} if one does
- * worse. Owned by the steering thread.
+ * worse. Owned by the leading thread.
  */
-final class Watch {
-    static final long SLICE_MS = 1_000;
+public final class Watch {
+    public static final long SLICE_MS = 1_000;
 
     private static final long BASELINE_MS = 5_000;
     private static final long LATER_NODE_MS = 10_000;
@@ -27,14 +27,14 @@ final class Watch {
     private static final long BUSY_REQUESTS_PER_SLICE = 5;
 
     private final Nodes nodes;
-    private final Members members;
+    private final RolloutNodes members;
     private final RolloutTerms terms;
     private final Time time;
     private final TrafficHistory history = new TrafficHistory();
     private final Map<Integer, NodeJudge> judges = new LinkedHashMap<>();
 
-    /** What a watch needs from the one who steers. */
-    interface Nodes {
+    /** What a watch needs from the leading node. */
+    public interface Nodes {
         /** Waits for {@link #SLICE_MS}. */
         void pause();
 
@@ -49,9 +49,9 @@ final class Watch {
      * @param uses how often the change was used; -1 if every request of a client counts
      * @param hidden the errors that clients have not seen
      */
-    record Reading(Traffic traffic, long uses, String hidden) {}
+    public record Reading(Traffic traffic, long uses, String hidden) {}
 
-    Watch(Nodes nodes, Members members, RolloutTerms terms, Time time) {
+    public Watch(Nodes nodes, RolloutNodes members, RolloutTerms terms, Time time) {
         this.nodes = nodes;
         this.members = members;
         this.terms = terms;
@@ -59,7 +59,7 @@ final class Watch {
     }
 
     /** Measures the time before the change, and returns which nodes have traffic. */
-    Predicate<Integer> measure() {
+    public Predicate<Integer> measure() {
         history.add(traffic(nodes.read()));
         do {
             nextSlice();
@@ -70,12 +70,12 @@ final class Watch {
     }
 
     /** Leaves out what has happened since the last slice. */
-    void skip() {
+    public void skip() {
         history.skipTo(traffic(nodes.read()));
     }
 
     /** Returns when this node, which has just got the change, has passed. */
-    void observe(int node) {
+    public void observe(int node) {
         boolean isFirst = judges.isEmpty();
         long durationMs = isFirst ? terms.durationMs() : Math.min(terms.durationMs(), LATER_NODE_MS);
         long neededUses = isFirst && !terms.allowsIdle() ? MIN_USES : 0;
@@ -127,7 +127,7 @@ final class Watch {
         return all;
     }
 
-    static String seconds(long ms) {
+    public static String seconds(long ms) {
         return String.format(Locale.ROOT, "%.1fs", ms / 1e3).replace(".0s", "s");
     }
 }

@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 /**
  * The requests of one API in some period. Immutable.
@@ -8,10 +8,10 @@ package io.gregor.cluster.internal.rollout;
  * @param errors the results with an error, but for those that moving leaders and groups cause
  * @param ns the time of the requests, without the waits that they ask for
  */
-record ApiTraffic(long requests, long results, long successes, long errors, long ns) {
-    static final ApiTraffic NONE = new ApiTraffic(0, 0, 0, 0, 0);
+public record ApiTraffic(long requests, long results, long successes, long errors, long ns) {
+    public static final ApiTraffic NONE = new ApiTraffic(0, 0, 0, 0, 0);
 
-    ApiTraffic plus(ApiTraffic other) {
+    public ApiTraffic plus(ApiTraffic other) {
         return new ApiTraffic(
                 requests + other.requests,
                 results + other.results,

@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.judge;
 
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.DispatchView;
@@ -12,8 +12,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The requests of one or more nodes in some period, by the name of the API. Immutable. */
-record Traffic(Map<String, ApiTraffic> apis) {
-    static final Traffic NONE = new Traffic(Map.of());
+public record Traffic(Map<String, ApiTraffic> apis) {
+    public static final Traffic NONE = new Traffic(Map.of());
 
     private static final Set<String> DELAYED = Set.of(
             ApiKeys.FETCH.name,
@@ -39,7 +39,7 @@ record Traffic(Map<String, ApiTraffic> apis) {
             Errors.TOPIC_ALREADY_EXISTS);
 
     /** A node's traffic since its start, without the calls between nodes. */
-    static Traffic of(Map<String, DispatchView.ApiTotals> totals) {
+    public static Traffic of(Map<String, DispatchView.ApiTotals> totals) {
         Map<String, ApiTraffic> apis = new TreeMap<>();
         totals.forEach((name, api) -> apis.put(
                 name,
@@ -63,7 +63,7 @@ record Traffic(Map<String, ApiTraffic> apis) {
                 .sum();
     }
 
-    static Traffic sum(Stream<Traffic> all) {
+    public static Traffic sum(Stream<Traffic> all) {
         Map<String, ApiTraffic> sum = new TreeMap<>();
         all.forEach(one -> one.apis.forEach((name, api) -> sum.merge(name, api, ApiTraffic::plus)));
         return new Traffic(sum);
@@ -75,7 +75,7 @@ record Traffic(Map<String, ApiTraffic> apis) {
         return new Traffic(difference);
     }
 
-    ApiTraffic api(String name) {
+    public ApiTraffic api(String name) {
         return apis.getOrDefault(name, ApiTraffic.NONE);
     }
 

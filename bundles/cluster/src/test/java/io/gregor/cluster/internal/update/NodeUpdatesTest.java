@@ -1,8 +1,9 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.update;
 
 import static io.gregor.cluster.internal.rollout.SimulatedCluster.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.cluster.internal.rollout.SimulatedCluster;
 import io.gregor.cluster.internal.rollout.SimulatedCluster.Load;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.handover.ClusterUpdateState;
