@@ -3,10 +3,11 @@ package io.gregor.plugins.internal.switching;
 import io.gregor.internal.handover.PluginsState.Mark;
 import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.handover.PluginsState.PluginVersion;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class PluginBundle {
     private @Nullable PluginCode code;
     private boolean isFileGone;
     private boolean isOverwritten;
-    private List<String> trial = List.of();
+    private List<List<Figure>> trial = List.of();
     private StepTimes times = new StepTimes(0);
     private long deadlineNs;
     private String requestedBy = "";
@@ -195,7 +196,7 @@ public final class PluginBundle {
     }
 
     /** Marks it as broken. */
-    public void broken(RefusedJarException why, long nowMs) {
+    public void broken(RefusedChangeException why, long nowMs) {
         become(State.BROKEN, why.line(), nowMs);
         missingPackage = why.missingPackage();
     }
@@ -291,12 +292,12 @@ public final class PluginBundle {
         requestedBy = who;
     }
 
-    /** During a trial, the lines that describe its terms and metrics. */
-    public List<String> trial() {
+    /** During a trial, its terms and metrics by line. */
+    public List<List<Figure>> trial() {
         return trial;
     }
 
-    public void trial(List<String> lines) {
+    public void trial(List<List<Figure>> lines) {
         trial = List.copyOf(lines);
     }
 
