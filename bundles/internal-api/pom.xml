@@ -47,6 +47,8 @@
             <configuration>
               <!-- Names each package. With a wildcard, its annotation would export it again with the bundle's version. -->
               <bnd><![CDATA[
+Gregor-Update: restart
+Gregor-Update-Effect: all bundles use its classes
 exported: $[packages;ANNOTATED;org.osgi.annotation.bundle.Export]
 -exportcontents: $[replace;$[exported];(.+);$1\\;version=${internal.packages.version}\\;-noimport:=true]
 ]]></bnd>

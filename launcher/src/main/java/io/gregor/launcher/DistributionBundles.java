@@ -1,6 +1,7 @@
 package io.gregor.launcher;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -8,9 +9,8 @@ import org.osgi.framework.Bundle;
 
 /** Tells the bundles of the distribution from all others, and knows which of them are essential. Immutable. */
 final class DistributionBundles {
-    /** Gregor's other bundles hand their state to their next start, and requests wait for them meanwhile. */
-    private static final Pattern RESTARTABLE = Pattern.compile(
-            "io\\.gregor\\.(?!(engine|api|internal-api)$).*|org\\.apache\\.felix\\.(gogo\\..*|fileinstall)");
+    /** Felix's bundles have no {@code Gregor-Update} header. The node runs on without these. */
+    private static final Pattern DISPENSABLE = Pattern.compile("org\\.apache\\.felix\\.(gogo\\..*|fileinstall)");
 
     private final Set<String> locations;
 
@@ -23,9 +23,13 @@ final class DistributionBundles {
         return locations.contains(bundle.getLocation());
     }
 
-    /** Whether the node ends when this bundle stops. */
+    /** Whether the node ends when this bundle stops. A bundle that an update can replace also survives a stop. */
     boolean isEssential(Bundle bundle) {
-        String name = String.valueOf(bundle.getSymbolicName());
-        return contains(bundle) && !RESTARTABLE.matcher(name).matches();
+        return contains(bundle)
+                && Objects.requireNonNullElse(bundle.getHeaders("").get("Gregor-Update"), "restart")
+                        .equals("restart")
+                && !DISPENSABLE
+                        .matcher(String.valueOf(bundle.getSymbolicName()))
+                        .matches();
     }
 }

@@ -1,12 +1,15 @@
 package io.gregor.plugins.internal.update;
 
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Updates.Change;
-import io.gregor.internal.plugin.Updates.Way;
+import io.gregor.internal.plugin.Updates.Order;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.deploy.StockBundles;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.judge.FailureRule;
+import io.gregor.plugins.internal.judge.NewBundleJudge;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -44,10 +48,13 @@ final class BundleUpdate {
 
     /** The takeovers of one update, in the order in which they begin. */
     private record Takeovers(
-            SortedMap<Integer, Renewal> renewals, List<SideBySide> live, List<Takeover> waited, List<Renewal> own) {
+            SortedMap<Integer, HandOverTakeover> rounds,
+            List<SideBySide> live,
+            List<Takeover> waited,
+            List<HandOverTakeover> own) {
         /** An earlier one may need a service of a later one to start again. */
         List<Takeover> lastFirst() {
-            List<Takeover> all = new ArrayList<>(renewals.values());
+            List<Takeover> all = new ArrayList<>(rounds.values());
             all.addAll(live);
             all.addAll(waited);
             all.addAll(own);
@@ -56,36 +63,38 @@ final class BundleUpdate {
         }
     }
 
-    BundleUpdate(BundleContext context, Deployment deployment, Consumer<String> progress) {
-        this.context = context;
+    BundleUpdate(Handover handover, Deployment deployment, Consumer<String> progress) {
+        this.context = handover.lasting();
         this.deployment = deployment;
         this.parts = deployment.parts();
         this.bundles = new NewBundles(context, parts);
-        this.services = NodeServices.of(context);
+        this.services = NodeServices.of(handover, parts.time());
         this.progress = progress;
         this.stopped = parts.state().work().stopped();
     }
 
     /** Carries out a plan without restarts. After an exception, the old bundles serve. */
-    void run(UpdatePlan plan, Duration watch, Commit commit) throws RefusedJarException, IOException {
+    void run(UpdatePlan plan, Order order, Commit commit) throws RefusedChangeException, IOException {
         stopped.stream().map(PluginBundle::ofStock).forEach(bundles::uninstall);
         stopped.clear();
+        NewBundleJudge judge =
+                bundles.judge(Objects.requireNonNullElse(order.errorPercent(), FailureRule.DEFAULT_PERCENT));
         Takeovers all = new Takeovers(new TreeMap<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
             for (Change change : plan.changes()) {
-                install(change, plan.file(change), all);
+                install(change.part(), plan.file(change), all);
             }
-            renew(all.renewals().values(), watch);
+            handOver(all.rounds().values(), judge, order.watch());
             begin(all.live());
             if (!all.live().isEmpty()) {
                 progress.accept("watching the new bundles");
-                new HandlerWatch(parts.servingStates(), bundles, parts.time()).run(all.live(), watch);
+                judge.watchHandlers(all.live(), order.watch());
             }
             begin(all.waited());
             begin(all.own());
             commit.run();
-        } catch (RefusedJarException | IOException | RuntimeException | Error fault) {
-            goBack(all, fault instanceof RefusedJarException why ? why.reason() : fault.toString());
+        } catch (RefusedChangeException | IOException | RuntimeException | Error fault) {
+            goBack(all, fault instanceof RefusedChangeException why ? why.reason() : fault.toString());
             throw fault;
         }
         progress.accept("ending the old bundles");
@@ -93,13 +102,13 @@ final class BundleUpdate {
     }
 
     /** Throws if a bundle does not serve again, after it has tried all. */
-    private void goBack(Takeovers all, String reason) throws RefusedJarException {
+    private void goBack(Takeovers all, String reason) throws RefusedChangeException {
         progress.accept("going back");
         StringBuilder faults = new StringBuilder();
         for (Takeover one : all.lastFirst()) {
             try {
                 one.back();
-            } catch (RefusedJarException why) {
+            } catch (RefusedChangeException why) {
                 LOGGER.error("bundle does not start again: bundle={} reason={}", one.name(), why.reason());
                 faults.append("; bundle=")
                         .append(one.name())
@@ -108,28 +117,29 @@ final class BundleUpdate {
             }
         }
         if (!faults.isEmpty()) {
-            throw new RefusedJarException(reason + faults, "restart the node");
+            throw new RefusedChangeException(reason + faults, "restart the node");
         }
     }
 
-    private void renew(Collection<Renewal> renewals, Duration watch) throws RefusedJarException {
-        if (renewals.isEmpty()) {
+    private void handOver(Collection<HandOverTakeover> rounds, NewBundleJudge judge, Duration watch)
+            throws RefusedChangeException {
+        if (rounds.isEmpty()) {
             return;
         }
-        begin(renewals);
+        begin(rounds);
         progress.accept("watching the requests");
         try {
-            new AnswerWatch(services, parts.servingStates(), bundles, parts.time()).run(watch);
-        } catch (RefusedJarException why) {
-            throw naming(renewals.stream().map(Renewal::name).collect(Collectors.joining(",")), why);
+            judge.watchRequests(services::inFlight, watch);
+        } catch (RefusedChangeException why) {
+            throw naming(rounds.stream().map(HandOverTakeover::name).collect(Collectors.joining(",")), why);
         }
     }
 
-    private void install(Change change, Path jar, Takeovers all) throws RefusedJarException, IOException {
-        String name = change.part();
+    private void install(String name, Path jar, Takeovers all) throws RefusedChangeException, IOException {
+        UpdateHeader header = UpdateHeader.of(jar);
         progress.accept("installing " + name);
         try {
-            if (change.way() == Way.LIVE) {
+            if (header.kind() == UpdateHeader.Kind.SIDE_BY_SIDE) {
                 PluginBundle old = deployment.stock(name);
                 all.live().add(new SideBySide(deployment, bundles, old, bundles.install(jar, old)));
                 return;
@@ -138,36 +148,40 @@ final class BundleUpdate {
                     PluginBundle.ofStock(StockBundles.installed(context, name).orElseThrow(Deployment::uninstalled));
             PluginBundle next = bundles.install(jar, old);
             Runnable onKept = () -> stopped.add(NewBundles.bundle(old));
-            StatefulBundle stateful = StatefulBundle.of(name).orElse(null);
-            if (stateful == null) {
+            if (header.kind() == UpdateHeader.Kind.STOP_START) {
                 all.waited().add(new StopAndStart(parts, bundles, old, next, onKept));
-            } else if (stateful.equals(StatefulBundle.PLUGINS)) {
-                Renewal own = new Renewal(parts, bundles, services, progress);
+            } else if (header.isLast()) {
+                HandOverTakeover own = newRound();
                 all.own().add(own);
-                own.add(stateful, old, next, onKept);
+                own.add(header, old, next, onKept);
             } else {
-                all.renewals()
-                        .computeIfAbsent(stateful.round(), round -> new Renewal(parts, bundles, services, progress))
-                        .add(stateful, old, next, () -> bundles.uninstall(old));
+                all.rounds()
+                        .computeIfAbsent(header.round(), round -> newRound())
+                        .add(header, old, next, () -> bundles.uninstall(old));
             }
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             throw naming(name, why);
         }
     }
 
-    private void begin(Collection<? extends Takeover> takeovers) throws RefusedJarException {
+    private HandOverTakeover newRound() {
+        return new HandOverTakeover(
+                parts, new PauseStarter(services, bundles, progress), new SelfCall(services)::isAnswered);
+    }
+
+    private void begin(Collection<? extends Takeover> takeovers) throws RefusedChangeException {
         for (Takeover one : takeovers) {
             progress.accept("starting " + one.name());
             try {
                 one.begin();
-            } catch (RefusedJarException why) {
+            } catch (RefusedChangeException why) {
                 throw naming(one.name(), why);
             }
         }
     }
 
     /** The same refusal with the name of its bundle. */
-    static RefusedJarException naming(String bundle, RefusedJarException why) {
-        return new RefusedJarException("bundle=" + bundle + ": " + why.reason(), why.advice());
+    static RefusedChangeException naming(String bundle, RefusedChangeException why) {
+        return new RefusedChangeException("bundle=" + bundle + ": " + why.reason(), why.advice());
     }
 }

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.plugin.Updates.Release;
 import io.gregor.plugins.internal.jar.BundleManifest;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ record Distribution(Path directory, Version version) {
     private static final Pattern JAR_VERSION = Pattern.compile("-\\d[^/]*\\.jar$");
 
     /** Reads the version, or refuses a folder that is not a distribution. */
-    static Distribution in(Path directory) throws RefusedJarException, IOException {
+    static Distribution in(Path directory) throws RefusedChangeException, IOException {
         if (CODE.stream().map(directory::resolve).allMatch(Files::isDirectory)) {
             try (Stream<Path> files = Files.list(directory.resolve("lib"))) {
                 for (Path file : files.toList()) {
@@ -39,7 +39,7 @@ record Distribution(Path directory, Version version) {
                 }
             }
         }
-        throw new RefusedJarException(
+        throw new RefusedChangeException(
                 "it is not a distribution of Gregor, which has bin/, bundles/ and lib/launcher-VERSION.jar",
                 "name the .tar.gz of a release, or the folder that it unpacks to");
     }
@@ -57,28 +57,32 @@ record Distribution(Path directory, Version version) {
     }
 
     /** Its files by a name that is the same in every release: that of a bundle, or a path without a version. */
-    Map<String, Path> parts() throws RefusedJarException, IOException {
+    Map<String, Path> parts() throws RefusedChangeException, IOException {
         Map<String, Path> parts = new TreeMap<>();
         for (Path file : code()) {
             Path path = directory.relativize(file);
             if (Files.isRegularFile(file) && parts.put(partName(file, path), file) != null) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "it has two versions of file=" + path, "unpack the release into an empty folder");
             }
         }
         return parts;
     }
 
-    private static String partName(Path file, Path path) throws RefusedJarException, IOException {
-        if (!path.startsWith("bundles") || !name(file).endsWith(".jar")) {
+    private String partName(Path file, Path path) throws RefusedChangeException, IOException {
+        if (!isBundle(file)) {
             return JAR_VERSION.matcher(path.toString()).replaceFirst(".jar");
         }
         try {
             return BundleManifest.read(file).symbolicName();
-        } catch (ZipException | RefusedJarException damaged) {
-            throw new RefusedJarException(
+        } catch (ZipException | RefusedChangeException damaged) {
+            throw new RefusedChangeException(
                     "file=" + path + " is damaged: " + damaged.getMessage(), "get and unpack the release again");
         }
+    }
+
+    boolean isBundle(Path file) {
+        return file.startsWith(directory.resolve("bundles")) && name(file).endsWith(".jar");
     }
 
     /** The folder of one of its files, which for a bundle is the start level. */

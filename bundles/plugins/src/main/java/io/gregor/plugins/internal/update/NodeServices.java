@@ -2,21 +2,27 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
+import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.NamedService;
-import io.gregor.plugins.internal.deploy.BundleInstaller;
+import io.gregor.internal.request.ForceCompletable;
+import io.gregor.internal.transport.ConnectionControl;
+import io.gregor.plugins.internal.switching.BundleInstaller;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -24,17 +30,26 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
-/** Looks up the node's services afresh each time, since an update replaces them, and maybe this bundle too. Immutable. */
-record NodeServices(BundleContext context) {
-
+/**
+ * The node as an update sees it. It looks services up afresh each time, since an update replaces them, and maybe this
+ * bundle too. Immutable.
+ *
+ * @param context one that outlives this bundle
+ * @param threads runs work on a new thread of the given name
+ */
+record NodeServices(BundleContext context, Handover handover, Time time, BiConsumer<String, Runnable> threads) {
     private static final List<String> SHARED_TYPES =
             List.of("io.gregor.internal.", "io.gregor.api.", "org.apache.kafka.");
 
     private static final Set<String> CLIENT_TAGS = Set.of("ip", "user", "client-id", "client-instance-id");
 
-    /** Uses a context that outlives the given one. */
-    static NodeServices of(BundleContext own) {
-        return new NodeServices(Handover.NODE.lasting(own));
+    static NodeServices of(Handover handover, Time time) {
+        return new NodeServices(handover.lasting(), handover, time, (name, work) -> EngineThread.daemon(name, work)
+                .start());
+    }
+
+    long nowMs() {
+        return time.hiResClockMs();
     }
 
     /** Calls the service of a role, or with null the one of the node. Empty if there is none. */
@@ -69,6 +84,15 @@ record NodeServices(BundleContext context) {
                 overlap.atEnd(() -> context.ungetService(reference));
             }
         }
+    }
+
+    /** The requests in flight in all roles, as a new identity set. */
+    Set<ForceCompletable> inFlight() {
+        Set<ForceCompletable> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Role role : Role.values()) {
+            run(ConnectionControl.class, role, control -> control.forEachInFlight(all::add));
+        }
+        return all;
     }
 
     /** The names in the node's registry of Kafka's metrics. */

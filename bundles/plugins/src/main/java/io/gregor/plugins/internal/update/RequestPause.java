@@ -1,6 +1,5 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.RequestGate;
 import java.util.ArrayList;
@@ -9,9 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -26,13 +23,13 @@ final class RequestPause {
     static final long DRAIN_LIMIT_MS = 3_000;
 
     /** After the limit, the time for each step in which sound requests can still end. */
-    private static final long GRACE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long GRACE_MS = 200;
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long POLL_MS = 1;
 
     private final NodeServices services;
     private final Set<String> offered;
-    private final List<String> untakenBefore = Handover.NODE.untaken();
+    private final List<String> untakenBefore;
 
     /** The gates read this, also those of a transport that starts meanwhile. */
     private final Map<Role, IntPredicate> held = new ConcurrentHashMap<>();
@@ -44,6 +41,7 @@ final class RequestPause {
     RequestPause(NodeServices services) {
         this.services = services;
         this.offered = services.offered();
+        this.untakenBefore = services.handover().untaken();
     }
 
     /**
@@ -52,9 +50,9 @@ final class RequestPause {
      * @return the API keys of the requests that were still in flight at the limit; the later steps are not held then
      */
     Set<Short> hold(Set<Hold> steps) {
-        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_LIMIT_MS);
+        long endMs = services.nowMs() + DRAIN_LIMIT_MS;
         for (Hold step : new TreeSet<>(steps)) {
-            Set<Short> left = drain(step, endNs);
+            Set<Short> left = drain(step, endMs);
             if (!left.isEmpty()) {
                 return left;
             }
@@ -64,11 +62,10 @@ final class RequestPause {
 
     /** Like {@link #hold}, but closes the connections whose requests do not end, so that their clients try again. */
     void force(Set<Hold> steps) {
-
         onEachGate((role, gate) -> gate.hold(heldOf(role))); // so that a next transport inherits later holds too
         if (!hold(steps).isEmpty()) {
             for (Hold step : new TreeSet<>(steps)) {
-                if (!drain(step, System.nanoTime() + GRACE_NS).isEmpty()) {
+                if (!drain(step, services.nowMs() + GRACE_MS).isEmpty()) {
                     services.run(RequestGate.class, step.role, gate -> gate.closeUnanswered(step.awaited()));
                 }
             }
@@ -80,11 +77,11 @@ final class RequestPause {
         if (hasEnded == null) {
             AtomicBoolean end = new AtomicBoolean();
             hasEnded = end;
-            AbsentController.watch(services, () -> !end.get());
+            ControllerResignation.watch(services, () -> !end.get());
         }
     }
 
-    private Set<Short> drain(Hold step, long endNs) {
+    private Set<Short> drain(Hold step, long endMs) {
         if (step == Hold.CONTROLLER) {
             withoutHeartbeats();
         }
@@ -92,8 +89,8 @@ final class RequestPause {
         return services.call(RequestGate.class, step.role, gate -> {
                     gate.hold(heldOf(step.role));
                     Set<Short> left = gate.completeEarly(step.awaited());
-                    while (!left.isEmpty() && endNs - System.nanoTime() > 0) {
-                        LockSupport.parkNanos(POLL_NS);
+                    while (!left.isEmpty() && services.nowMs() < endMs) {
+                        services.time().sleep(POLL_MS);
                         left = gate.completeEarly(step.awaited());
                     }
                     return left;
@@ -107,7 +104,7 @@ final class RequestPause {
 
     /** The state that nobody has taken since the pause began. */
     List<String> untaken() {
-        List<String> untaken = new ArrayList<>(Handover.NODE.untaken());
+        List<String> untaken = new ArrayList<>(services.handover().untaken());
         untaken.removeAll(untakenBefore);
         return untaken;
     }
@@ -137,7 +134,6 @@ final class RequestPause {
     void open() {
         held.clear();
         onEachGate((role, gate) -> gate.open());
-
         if (hasEnded != null) {
             hasEnded.set(true);
             hasEnded = null;

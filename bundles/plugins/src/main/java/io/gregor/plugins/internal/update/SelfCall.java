@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Sends ApiVersions to this node, over the listener and with the credentials that other nodes use. The response has then
  * passed the transport, dispatch and a handler. Immutable; blocks the calling thread.
  */
-record SelfCall(NodeServices services, Role role) {
+record SelfCall(NodeServices services) {
     static final long LIMIT_MS = 5_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SelfCall.class);
@@ -40,7 +40,7 @@ record SelfCall(NodeServices services, Role role) {
     private static final long POLL_MS = 50;
 
     /** False also if the node does not have the role, or cannot reach its own advertised address. */
-    boolean isAnswered() {
+    boolean isAnswered(Role role) {
         NodeConfig config =
                 services.call(NodeConfig.class, null, found -> found).orElse(null);
         if (config == null) {
@@ -51,15 +51,16 @@ record SelfCall(NodeServices services, Role role) {
                 ? services.call(
                         BrokerClients.class,
                         null,
-                        clients -> call(nodeId, clients.listener(), () -> clients.channels(nodeId)))
+                        clients -> call(role, nodeId, clients.listener(), () -> clients.channels(nodeId)))
                 : services.call(
                         ControllerConnections.class,
                         null,
-                        connections -> call(nodeId, config.controllerListeners().get(0), connections::channelBuilder));
+                        connections ->
+                                call(role, nodeId, config.controllerListeners().get(0), connections::channelBuilder));
         return isAnswered.orElse(false);
     }
 
-    private boolean call(int nodeId, ListenerName listener, Supplier<ChannelBuilder> channels) {
+    private boolean call(Role role, int nodeId, ListenerName listener, Supplier<ChannelBuilder> channels) {
         Optional<Endpoint> own = services.call(BoundListeners.class, role, BoundListeners::advertised).stream()
                 .flatMap(List::stream)
                 .filter(endpoint -> ListenerName.normalised(endpoint.listener()).equals(listener))

@@ -1,8 +1,8 @@
 package io.gregor.plugins.internal.update;
 
 import io.gregor.plugins.internal.deploy.DeployerParts;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,7 @@ final class StopAndStart implements Takeover {
     }
 
     @Override
-    public void begin() throws RefusedJarException {
+    public void begin() throws RefusedChangeException {
         excused = bundles.unsatisfied(old);
         int httpListeners = bundles.httpListeners();
         hasBegun = true;
@@ -46,7 +46,7 @@ final class StopAndStart implements Takeover {
     }
 
     @Override
-    public void back() throws RefusedJarException {
+    public void back() throws RefusedChangeException {
         bundles.uninstall(next);
         if (!hasBegun || bundles.isNodeStopping()) {
             return;

@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 
 /**
  * The change of one bundle to its new version, which is installed and resolved. Owned by the deployer thread.
@@ -15,10 +15,10 @@ interface Takeover {
     String name();
 
     /** Lets the new version serve. After an exception the caller calls {@link #back}. */
-    void begin() throws RefusedJarException;
+    void begin() throws RefusedChangeException;
 
     /** Lets the old version serve again, whether or not {@link #begin} was called. Throws if it does not. */
-    void back() throws RefusedJarException;
+    void back() throws RefusedChangeException;
 
     /** Ends the old version. */
     void keep();

@@ -3,7 +3,7 @@ package io.gregor.plugins.internal.update;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -26,9 +26,9 @@ record UpdateSource(Path source, Path copy) {
     private static final int ROOT = 0;
 
     /** Fills the copy. */
-    void fetch() throws RefusedJarException, IOException {
+    void fetch() throws RefusedChangeException, IOException {
         if (!Files.exists(source)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it does not exist, or the node's user cannot see it", "name a path on the node's machine");
         }
         Path real = source.toRealPath();
@@ -51,11 +51,11 @@ record UpdateSource(Path source, Path copy) {
     }
 
     /** In a sticky directory such as {@code /tmp}, the mode does not let others replace an entry. */
-    private void requireTrusted(Path path, boolean checksMode) throws RefusedJarException, IOException {
+    private void requireTrusted(Path path, boolean checksMode) throws RefusedChangeException, IOException {
         int owner = owner(path);
         boolean isOpen = checksMode && !Files.isSymbolicLink(path) && (mode(path) & WRITABLE_BY_OTHERS) != 0;
         if (isOpen || (owner != ROOT && owner != owner(copy))) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "another user can change it: path=" + path + " owner="
                             + Files.getOwner(path, NOFOLLOW_LINKS).getName() + " mode="
                             + PosixFilePermissions.toString(Files.getPosixFilePermissions(path, NOFOLLOW_LINKS)),
@@ -71,11 +71,11 @@ record UpdateSource(Path source, Path copy) {
         return (Integer) Files.getAttribute(path, "unix:mode", NOFOLLOW_LINKS);
     }
 
-    private void copyCode(Distribution from) throws RefusedJarException, IOException {
+    private void copyCode(Distribution from) throws RefusedChangeException, IOException {
         for (Path file : from.code()) {
             Path path = from.directory().relativize(file);
             if (!Files.isDirectory(file, NOFOLLOW_LINKS) && !Files.isRegularFile(file, NOFOLLOW_LINKS)) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "file=" + path + " is a link or a special file", "unpack the release into an empty folder");
             }
             Path target = Files.copy(file, copy.resolve(path));
@@ -86,7 +86,7 @@ record UpdateSource(Path source, Path copy) {
     }
 
     /** The JDK cannot read the format. {@code -o} ignores the owners in the archive. */
-    private static void unpack(Path archive, Path into) throws RefusedJarException, IOException {
+    private static void unpack(Path archive, Path into) throws RefusedChangeException, IOException {
         Process tar;
         try {
             tar = new ProcessBuilder("tar", "-xzof", "-")
@@ -95,13 +95,13 @@ record UpdateSource(Path source, Path copy) {
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException fault) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "tar cannot read it: " + fault.getMessage(), "unpack it, and name the folder");
         }
         try {
             String said = new String(tar.getInputStream().readAllBytes(), UTF_8).strip();
             if (tar.waitFor() != 0) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "it cannot be unpacked: " + said.lines().findFirst().orElse("tar has failed"),
                         "name the complete .tar.gz of a release");
             }

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.plugin.Updates.Release;
 import io.gregor.internal.plugin.Updates.Status;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ final class UpdateStore {
      * @param known the installed release and the updates; read from disk only if no previous store has filled it
      */
     UpdateStore(Path directory, Path ofProcess, Path installed, AtomicReference<List<Release>> known)
-            throws RefusedJarException, IOException {
+            throws RefusedChangeException, IOException {
         this.directory = directory;
         this.ofProcess = ofProcess;
         this.known = known;
@@ -77,7 +77,7 @@ final class UpdateStore {
         for (String name : Files.readAllLines(directory.resolve(APPLIED))) {
             try {
                 found.add(Distribution.in(directory.resolve(name)));
-            } catch (RefusedJarException gone) {
+            } catch (RefusedChangeException gone) {
                 LOGGER.debug("an earlier update has been deleted: name={}", name);
             }
         }
@@ -101,7 +101,7 @@ final class UpdateStore {
     }
 
     /** Copies a release into the store. {@link #tidy} deletes it again unless it has become the running one. */
-    Distribution fetch(Path source) throws RefusedJarException, IOException {
+    Distribution fetch(Path source) throws RefusedChangeException, IOException {
         Files.setPosixFilePermissions(Files.createDirectories(directory), PosixFilePermissions.fromString("rwx------"));
         Path incoming = Files.createTempDirectory(directory, "");
         new UpdateSource(source, incoming).fetch();

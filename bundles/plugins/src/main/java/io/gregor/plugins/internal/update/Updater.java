@@ -1,11 +1,13 @@
 package io.gregor.plugins.internal.update;
 
+import io.gregor.internal.change.Journal;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.PluginsState.Releases;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.trial.Trials;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,21 +41,22 @@ public final class Updater implements Updates {
     private final AtomicReference<String> progress;
 
     private interface Target {
-        Distribution find() throws RefusedJarException, IOException;
+        Distribution find() throws RefusedChangeException, IOException;
     }
 
     /**
      * Reads which updates the node has started with.
      *
-     * @throws RefusedJarException if the node does not run from a complete distribution
+     * @throws RefusedChangeException if the node does not run from a complete distribution
      */
     public Updater(
-            BundleContext context,
+            Handover handover,
             Deployment deployment,
             Trials trials,
             DeployerQueue deployer,
             BooleanSupplier isNodeReady)
-            throws RefusedJarException, IOException {
+            throws RefusedChangeException, IOException {
+        BundleContext context = handover.lasting();
         this.framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
         this.deployment = deployment;
         this.trials = trials;
@@ -68,8 +71,7 @@ public final class Updater implements Updates {
                 Path.of(distribution),
                 Path.of(installed == null ? distribution : installed),
                 releases.known());
-        bundles = new BundleUpdate(context, deployment, progress::set);
-
+        bundles = new BundleUpdate(handover, deployment, progress::set);
         deployer.submit(store::tidy, () -> {});
     }
 
@@ -89,7 +91,7 @@ public final class Updater implements Updates {
             progress.set("copying " + distribution);
             Distribution next = store.fetch(distribution);
             if (!next.isNewerThan(store.running())) {
-                throw new RefusedJarException(
+                throw new RefusedChangeException(
                         "its version=" + next.version() + " is not newer",
                         "update:undo goes back, and so does a restart with an older release after that");
             }
@@ -100,12 +102,12 @@ public final class Updater implements Updates {
     @Override
     public Run undo(Order order) {
         return queue("", order, () -> store.previous()
-                .orElseThrow(() -> new RefusedJarException(
+                .orElseThrow(() -> new RefusedChangeException(
                         "there is no update to undo", "to go further back, install an older release and restart")));
     }
 
     private Run queue(String subject, Order order, Target target) {
-        Run run = new Run(new CompletableFuture<>(), new CompletableFuture<>());
+        Run run = new Run(new CompletableFuture<>(), new CompletableFuture<>(), new CompletableFuture<>());
         deployer.submit(
                 () -> {
                     Outcome outcome =
@@ -114,7 +116,6 @@ public final class Updater implements Updates {
                         outcome = attempt(subject, order, target, run);
                     } finally {
                         store.tidy();
-
                         progress.set("");
                         end(run, outcome);
                     }
@@ -128,6 +129,7 @@ public final class Updater implements Updates {
     }
 
     private static void end(Run run, Outcome outcome) {
+        run.version().complete("");
         run.changes().complete(List.of());
         run.outcome().complete(outcome);
     }
@@ -135,18 +137,19 @@ public final class Updater implements Updates {
     private Outcome attempt(String subject, Order order, Target target, Run run) {
         try {
             return update(order, target.find(), run);
-        } catch (RefusedJarException why) {
+        } catch (RefusedChangeException why) {
             return refused(order, subject + why.reason(), why.advice());
         } catch (IOException fault) {
             return refused(order, subject + fault, "check the permissions, and the free space in the home");
         }
     }
 
-    private Outcome update(Order order, Distribution next, Run run) throws RefusedJarException, IOException {
+    private Outcome update(Order order, Distribution next, Run run) throws RefusedChangeException, IOException {
         Distribution running = store.running();
         long beganMs = deployment.parts().time().hiResClockMs();
         progress.set("comparing " + running.version() + " with " + next.version());
         UpdatePlan plan = UpdatePlan.between(running, next);
+        run.version().complete(next.version().toString());
         run.changes().complete(plan.changes());
         requirePossible(plan, next.isNewerThan(running));
         if (next.isNewerThan(running)) {
@@ -155,19 +158,19 @@ public final class Updater implements Updates {
         if (order.isDryRun()) {
             return new Outcome(true, "dry run: " + next.version() + " can be taken over, nothing was changed");
         }
-        bundles.run(plan, order.watch(), () -> store.commit(next));
+        bundles.run(plan, order, () -> store.commit(next));
         String counts = "bundles=" + plan.changes().size() + " tookMs="
                 + (deployment.parts().time().hiResClockMs() - beganMs);
         LOGGER.info("release taken over: version={} instead={} {}", next.version(), running.version(), counts);
-        note(order, running, next, "applied: " + counts);
+        note(order, running, next, Journal.State.APPLIED, "applied: " + counts);
         return new Outcome(
                 true, "the node runs " + next.version() + " instead of " + running.version() + ": " + counts);
     }
 
-    private void requirePossible(UpdatePlan plan, boolean isNewer) throws RefusedJarException {
+    private void requirePossible(UpdatePlan plan, boolean isNewer) throws RefusedChangeException {
         List<String> fixed = plan.parts(Way.RESTART);
         if (!fixed.isEmpty()) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "a restart is needed for part=" + fixed.get(0)
                             + (fixed.size() > 1 ? " and " + (fixed.size() - 1) + " more" : ""),
                     isNewer
@@ -175,21 +178,21 @@ public final class Updater implements Updates {
                             : "run gregor drain, delete updates/ in the home, and start the node again");
         }
         if (framework.getState() != Bundle.ACTIVE || !deployment.isStarted() || !isNodeReady.getAsBoolean()) {
-            throw new RefusedJarException("the node is starting or stopping", "wait with gregor status --wait");
+            throw new RefusedChangeException("the node is starting or stopping", "wait with gregor status --wait");
         }
         if (!trials.shown().isEmpty()) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "plugin=" + trials.shown().get(0).name() + " is on trial",
                     "end that with plugin:keep or plugin:remove, or wait for its rollout");
         }
     }
 
     /** The other parts have the code that already runs. */
-    private void checkSignatures(UpdatePlan plan) throws RefusedJarException, IOException {
+    private void checkSignatures(UpdatePlan plan) throws RefusedChangeException, IOException {
         for (Change change : plan.changes()) {
             try {
                 deployment.parts().intake().check(plan.file(change));
-            } catch (RefusedJarException why) {
+            } catch (RefusedChangeException why) {
                 throw BundleUpdate.naming(change.part(), why);
             }
         }
@@ -199,12 +202,12 @@ public final class Updater implements Updates {
         Distribution running = store.running();
         if (!order.isDryRun()) {
             LOGGER.warn("update refused: {}; {}", reason, advice);
-            note(order, running, running, "refused: " + reason);
+            note(order, running, running, Journal.State.REFUSED, "refused: " + reason);
         }
         return new Outcome(false, "the node stays with " + running.version() + ": " + reason + "; " + advice);
     }
 
-    private void note(Order order, Distribution before, Distribution after, String result) {
+    private void note(Order order, Distribution before, Distribution after, Journal.State state, String result) {
         deployment
                 .parts()
                 .report()
@@ -213,6 +216,7 @@ public final class Updater implements Updates {
                         "shell",
                         Map.of(SUBJECT, before.version().toString()),
                         Map.of(SUBJECT, after.version().toString()),
+                        state,
                         result);
     }
 }

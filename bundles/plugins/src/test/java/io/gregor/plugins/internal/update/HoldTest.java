@@ -3,7 +3,6 @@ package io.gregor.plugins.internal.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.node.Role;
-import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
@@ -29,12 +28,6 @@ class HoldTest {
     void raftIsHeldButNotAwaited() {
         assertThat(Hold.QUORUM.awaited().test(ApiKeys.FETCH.id)).isFalse();
         assertThat(Hold.BROKER.awaited().test(ApiKeys.FETCH.id)).isTrue();
-    }
-
-    @Test
-    void nothingWaitsForThePluginsBundle() {
-        assertThat(StatefulBundle.of("io.gregor.plugins").map(StatefulBundle::holds))
-                .contains(Set.of());
     }
 
     private static Hold first(Role role, ApiKeys api) {

@@ -2,11 +2,12 @@ package io.gregor.plugins.internal.update;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -15,6 +16,15 @@ import java.util.stream.Stream;
 
 /** A distribution with few parts, which have their version wherever the build puts it. Immutable. */
 record SmallRelease(Path directory, String version) {
+    private static final Map<String, String> UPDATE_HEADERS = Map.of(
+            "transport", "hand-over;round=0;overlap=true",
+            "storage", "hand-over;round=3;hold=broker",
+            "broker", "hand-over;round=3;hold=broker",
+            "plugins", "hand-over;round=last",
+            "handlers-data", "side-by-side",
+            "http", "stop-start",
+            "shell", "stop-start");
+
     static SmallRelease in(Path parent, String version) throws IOException {
         SmallRelease release = new SmallRelease(parent.resolve("gregor-" + version), version);
         Files.writeString(
@@ -27,10 +37,10 @@ record SmallRelease(Path directory, String version) {
     }
 
     SmallRelease with(String part, String code) throws IOException {
-        return with(part, code, "io.gregor.api");
+        return with(part, code, Map.of());
     }
 
-    SmallRelease with(String part, String code, String imports) throws IOException {
+    SmallRelease with(String part, String code, Map<String, String> otherHeaders) throws IOException {
         Manifest manifest = new Manifest();
         Attributes headers = manifest.getMainAttributes();
         headers.putValue("Manifest-Version", "1.0");
@@ -38,7 +48,11 @@ record SmallRelease(Path directory, String version) {
         headers.putValue("Bundle-SymbolicName", "io.gregor." + Path.of(part).getFileName());
         headers.putValue("Bundle-Version", version.replace('-', '.'));
         headers.putValue("Export-Package", "own;version=\"" + version.replaceAll("-.*", "") + "\"");
-        headers.putValue("Import-Package", imports);
+        headers.putValue("Import-Package", "io.gregor.api");
+        headers.putValue(
+                "Gregor-Update",
+                UPDATE_HEADERS.getOrDefault(Path.of(part).getFileName().toString(), "restart"));
+        otherHeaders.forEach(headers::putValue);
         Files.createDirectories(jar(part).getParent());
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar(part)), manifest)) {
             out.putNextEntry(new JarEntry("META-INF/maven/pom.properties"));
@@ -58,7 +72,7 @@ record SmallRelease(Path directory, String version) {
         return directory.resolve(part + "-" + version + ".jar");
     }
 
-    Distribution read() throws RefusedJarException, IOException {
+    Distribution read() throws RefusedChangeException, IOException {
         return Distribution.in(directory);
     }
 }

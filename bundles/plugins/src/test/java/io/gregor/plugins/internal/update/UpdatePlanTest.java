@@ -3,12 +3,17 @@ package io.gregor.plugins.internal.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.internal.plugin.Updates.Change;
+import io.gregor.internal.plugin.Updates.Way;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UpdatePlanTest {
     private SmallRelease running;
@@ -53,9 +58,35 @@ class UpdatePlanTest {
 
     @Test
     void otherImportsAreAChange() throws Exception {
-        next.with("bundles/20/internal-api", "code", "io.gregor.api,org.slf4j");
+        next.with("bundles/20/internal-api", "code", Map.of("Import-Package", "io.gregor.api,org.slf4j"));
 
         assertThat(changes()).containsExactly("io.gregor.internal-api RESTART");
+    }
+
+    @Test
+    void newReleaseSaysWhatUsersNotice() throws Exception {
+        next.with("bundles/95/shell", "code", Map.of("Gregor-Update-Effect", "its history is lost"));
+
+        assertThat(plan().changes())
+                .containsExactly(new Change("io.gregor.shell", Way.SHORT_WAIT, "its history is lost"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "stop-start", "hand-over;round=1;overlap=true", "a-way-of-a-later-release"})
+    void versionsThatDisagreeNeedARestart(String header) throws Exception {
+        next.with("bundles/40/transport", "code", Map.of("Gregor-Update", header));
+
+        assertThat(plan().changes())
+                .containsExactly(
+                        new Change("io.gregor.transport", Way.RESTART, "its versions disagree on how it is replaced"));
+    }
+
+    @Test
+    void headerCountsOnlyInABundle() throws Exception {
+        running.with("lib/launcher", "code", Map.of("Gregor-Update", "side-by-side"));
+        next.with("lib/launcher", "mend", Map.of("Gregor-Update", "side-by-side"));
+
+        assertThat(changes()).containsExactly("lib/launcher.jar RESTART");
     }
 
     @Test
@@ -92,8 +123,12 @@ class UpdatePlanTest {
         assertThatThrownBy(this::changes).hasMessageContaining("file=bundles/95/shell-0.10.0.jar is damaged");
     }
 
+    private UpdatePlan plan() throws Exception {
+        return UpdatePlan.between(running.read(), next.read());
+    }
+
     private List<String> changes() throws Exception {
-        return UpdatePlan.between(running.read(), next.read()).changes().stream()
+        return plan().changes().stream()
                 .map(change -> change.part() + " " + change.way())
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
+import io.gregor.internal.handover.UpdateInProgress;
 import io.gregor.internal.node.Role;
 import io.gregor.plugins.internal.deploy.DeployerParts;
-import io.gregor.plugins.internal.deploy.PluginBundle;
-import io.gregor.plugins.internal.deploy.PluginSwitcher;
-import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.BundleSwitch;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -15,8 +15,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.MetricName;
@@ -27,11 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes over the {@link StatefulBundle}s of one round: requests wait, the old versions stop and leave their state, the new
- * ones start and take it. Going back is the same in the other direction. Owned by the deployer thread.
+ * Takes over the bundles of one {@link UpdateHeader#round}: requests wait, the old versions stop and leave their state,
+ * the new ones start and take it. Going back is the same in the other direction. Owned by the deployer thread.
  */
-final class Renewal implements Takeover {
-    private static final Logger LOGGER = LoggerFactory.getLogger(Renewal.class);
+final class HandOverTakeover implements Takeover {
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.update.Renewal");
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     /** Asking the component runtime is slow, and only needed to end a pause that cannot succeed. */
@@ -40,7 +40,8 @@ final class Renewal implements Takeover {
     private final DeployerParts parts;
     private final NewBundles bundles;
     private final NodeServices services;
-    private final PatientHold patient;
+    private final PauseStarter starter;
+    private final Predicate<Role> isAnswering;
     private final Overlap overlap = new Overlap();
     private final List<Pair> pairs = new ArrayList<>();
     private final Set<Hold> holds = EnumSet.noneOf(Hold.class);
@@ -55,7 +56,7 @@ final class Renewal implements Takeover {
      */
     private @Nullable Set<MetricName> metricsBefore;
 
-    private boolean isOnEveryPath;
+    private boolean overlaps;
     private boolean hasStopped;
 
     /** {@code excused} are the components that need not be ready; {@code onKept} uninstalls the old version later. */
@@ -66,24 +67,26 @@ final class Renewal implements Takeover {
     }
 
     private interface Stop {
-        void accept(Pair pair) throws RefusedJarException;
+        void accept(Pair pair) throws RefusedChangeException;
     }
 
-    Renewal(DeployerParts parts, NewBundles bundles, NodeServices services, Consumer<String> progress) {
-        this.patient = new PatientHold(services, bundles, parts.time(), progress);
+    /** {@code isAnswering} sends a request to a role of this node: see {@link SelfCall}. */
+    HandOverTakeover(DeployerParts parts, PauseStarter starter, Predicate<Role> isAnswering) {
         this.parts = parts;
-        this.bundles = bundles;
-        this.services = services;
+        this.bundles = starter.bundles();
+        this.services = starter.services();
+        this.starter = starter;
+        this.isAnswering = isAnswering;
     }
 
     /** Adds a bundle, and loads the classes of its new version, which would otherwise lengthen the pause. */
-    void add(StatefulBundle kind, PluginBundle old, PluginBundle next, Runnable onKept) throws RefusedJarException {
+    void add(UpdateHeader header, PluginBundle old, PluginBundle next, Runnable onKept) throws RefusedChangeException {
         pairs.add(new Pair(old, next, bundles.unsatisfied(old), onKept));
         pairs.sort(Comparator.comparingInt(Pair::startLevel));
-        holds.addAll(kind.holds());
-        isOnEveryPath |= kind.isOnEveryPath();
+        holds.addAll(header.holds());
+        overlaps |= header.overlaps();
         if (NewBundles.usesHandover(old) && !NewBundles.usesHandover(next)) {
-            throw new RefusedJarException("it takes no hand-over", "install the release, and restart the node");
+            throw new RefusedChangeException("it takes no hand-over", "install the release, and restart the node");
         }
         NewBundles.loadClasses(next, old);
     }
@@ -94,10 +97,10 @@ final class Renewal implements Takeover {
     }
 
     @Override
-    public void begin() throws RefusedJarException {
+    public void begin() throws RefusedChangeException {
         RequestPause begun = new RequestPause(services);
         pause = begun;
-        if (isOnEveryPath) {
+        if (overlaps) {
             exchangeWhileServing(begun);
         } else {
             exchangeInPause(begun);
@@ -107,88 +110,79 @@ final class Renewal implements Takeover {
         }
     }
 
-    private void exchangeInPause(RequestPause during) throws RefusedJarException {
-        long beganMs = patient.begin(during, holds);
-        long drainMs = nowMs() - beganMs;
-        exchange(during, this::stopOld, Pair::next);
-        long pauseMs = nowMs() - beganMs;
+    private void exchangeInPause(RequestPause during) throws RefusedChangeException {
+        long beganMs = starter.begin(during, holds);
+        long drainMs = services.nowMs() - beganMs;
+        exchange(during, Overlap.NONE, this::stopOld, Pair::next);
+        long pauseMs = services.nowMs() - beganMs;
         during.open();
         LOGGER.info("bundles serve: bundles={} pauseMs={} drainMs={}", name(), pauseMs, drainMs);
     }
 
     /** The old version works on after its bundle has stopped, until the new one takes its connections or requests. */
-    private void exchangeWhileServing(RequestPause during) throws RefusedJarException {
-        List<SelfCall> calls = Stream.of(Role.values())
-                .map(role -> new SelfCall(services, role))
-                .filter(SelfCall::isAnswered)
-                .toList();
-        long beganMs = patient.begin(during, Hold.SETTINGS);
+    private void exchangeWhileServing(RequestPause during) throws RefusedChangeException {
+        List<Role> answering = Stream.of(Role.values()).filter(isAnswering).toList();
+        long beganMs = starter.begin(during, Hold.SETTINGS);
         during.keepDispatch();
         pairs.forEach(pair -> services.keepInUse(NewBundles.bundle(pair.old()), overlap));
-        Handover.NODE.overlap(overlap);
-        try {
-            exchange(during, this::stopOld, Pair::next);
-        } finally {
-            Handover.NODE.overlap(Overlap.NONE);
-        }
-
-        if (!calls.stream().allMatch(SelfCall::isAnswered)) {
+        exchange(during, overlap, this::stopOld, Pair::next);
+        if (!answering.stream().allMatch(isAnswering)) {
             during.closeTrial();
-            throw new RefusedJarException("it does not answer: waitedMs=" + SelfCall.LIMIT_MS, NewBundles.ADVICE);
+            throw new RefusedChangeException("it does not answer: waitedMs=" + SelfCall.LIMIT_MS, NewBundles.ADVICE);
         }
         overlap.switchOver();
         during.open();
-        LOGGER.info("bundles serve: bundles={} overlapMs={}", name(), nowMs() - beganMs);
+        LOGGER.info("bundles serve: bundles={} overlapMs={}", name(), services.nowMs() - beganMs);
     }
 
     /** A version that is still stopping has not left its state, and the new one would open logs and ports a second time. */
-    private void stopOld(Pair pair) throws RefusedJarException {
+    private void stopOld(Pair pair) throws RefusedChangeException {
         parts.drainer().stopNow(pair.old());
         if ((NewBundles.bundle(pair.old()).getState() & (Bundle.ACTIVE | Bundle.STOPPING)) != 0) {
-            throw new RefusedJarException("its previous version does not stop", "restart the node");
+            throw new RefusedChangeException("its previous version does not stop", "restart the node");
         }
     }
 
-    private void exchange(RequestPause during, Stop stop, Function<Pair, PluginBundle> coming)
-            throws RefusedJarException {
+    private void exchange(RequestPause during, Overlap overlapping, Stop stop, Function<Pair, PluginBundle> coming)
+            throws RefusedChangeException {
         hasStopped = true;
-        Handover.NODE.onRefusal(refusals::add);
+        services.handover().begin(new UpdateInProgress(overlapping, refusals::add));
         try {
             for (int index = pairs.size() - 1; index >= 0; index--) {
                 stop.accept(pairs.get(index));
             }
             refusals.clear();
             metricsBefore = services.metrics();
-            long beganMs = nowMs();
+            long beganMs = services.nowMs();
             for (Pair pair : pairs) {
                 bundles.startOnly(coming.apply(pair));
             }
-            if (isOnEveryPath) {
+            if (overlaps) {
                 during.withoutHeartbeats(); // if the new version has the connections and serves nobody
             }
             awaitWhole(during, coming, beganMs);
             metricsBefore = null;
         } finally {
-            Handover.NODE.onRefusal(null);
+            services.handover().end();
         }
     }
 
     private void awaitWhole(RequestPause during, Function<Pair, PluginBundle> coming, long beganMs)
-            throws RefusedJarException {
-        long checkedMs = nowMs();
+            throws RefusedChangeException {
+        long checkedMs = services.nowMs();
         while (!refusals.isEmpty() || !during.isWhole()) {
             String refusal = refusals.peek();
             if (refusal != null) {
-                throw new RefusedJarException(refusal, NewBundles.ADVICE);
+                throw new RefusedChangeException(refusal, NewBundles.ADVICE);
             }
-            if (nowMs() - checkedMs >= CHECK_EVERY_MS) {
+            if (services.nowMs() - checkedMs >= CHECK_EVERY_MS) {
                 for (Pair pair : pairs) {
                     var unused = bundles.readiness(coming.apply(pair), pair.excused());
                 }
-                checkedMs = nowMs();
+                checkedMs = services.nowMs();
             }
-            if (nowMs() - beganMs >= PluginSwitcher.READY_LIMIT_MS) {
-                throw new RefusedJarException(
+            if (services.nowMs() - beganMs >= BundleSwitch.READY_LIMIT_MS) {
+                throw new RefusedChangeException(
                         "it does not complete the hand-over: " + lacking(during), NewBundles.ADVICE);
             }
             bundles.pause(POLL_NS);
@@ -206,14 +200,14 @@ final class Renewal implements Takeover {
     }
 
     @Override
-    public void back() throws RefusedJarException {
+    public void back() throws RefusedChangeException {
         RequestPause during = pause;
         try {
             if (during == null || !hasStopped || bundles.isNodeStopping()) {
                 pairs.forEach(pair -> bundles.uninstall(pair.next()));
             } else {
                 during.force(holds);
-                exchange(during, this::removeNext, Pair::old);
+                exchange(during, Overlap.NONE, this::removeNext, Pair::old);
             }
         } finally {
             if (during != null) {
@@ -223,11 +217,12 @@ final class Renewal implements Takeover {
         }
     }
 
-    private void removeNext(Pair pair) throws RefusedJarException {
+    private void removeNext(Pair pair) throws RefusedChangeException {
         Bundle next = NewBundles.bundle(pair.next());
         bundles.uninstall(pair.next());
         if (next.getState() != Bundle.UNINSTALLED) {
-            throw new RefusedJarException("the new version does not stop, and may have the state", NewBundles.ADVICE);
+            throw new RefusedChangeException(
+                    "the new version does not stop, and may have the state", NewBundles.ADVICE);
         }
         if (metricsBefore != null) {
             services.removeMetricsExcept(metricsBefore);
@@ -238,9 +233,5 @@ final class Renewal implements Takeover {
     public void keep() {
         overlap.end();
         pairs.forEach(pair -> pair.onKept().run());
-    }
-
-    private long nowMs() {
-        return parts.time().hiResClockMs();
     }
 }
