@@ -39,15 +39,25 @@ public interface Updates {
      *
      * @param who the user of the shell
      * @param watch how long new handlers must serve without faults; the previous ones stay ready meanwhile
+     * @param errorPercent how many of the requests may fail in that time, 0 to 100; null for the default
      */
-    record Order(String who, Duration watch, boolean isDryRun) {}
+    record Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent) {
+        /** With the default limit of failures. */
+        public Order(String who, Duration watch, boolean isDryRun) {
+            this(who, watch, isDryRun, null);
+        }
+    }
 
     /**
-     * An update that has been queued. Neither future completes exceptionally.
+     * An update that has been queued. None of its futures completes exceptionally.
      *
+     * @param version that of the release to take over; completes before {@code changes}; empty if there is no such release
      * @param changes completes before anything is touched; empty if the distribution is refused or has no changes
      */
-    record Run(CompletableFuture<List<Change>> changes, CompletableFuture<Outcome> outcome) {}
+    record Run(
+            CompletableFuture<String> version,
+            CompletableFuture<List<Change>> changes,
+            CompletableFuture<Outcome> outcome) {}
 
     /** A distribution on this machine, with a version such as {@code 0.1.0}. Immutable. */
     record Release(String version, Path directory) {}

@@ -114,7 +114,8 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
         if (step.dryRun() && rollouts.isInProgress()) {
             return Last.refused(step.id(), "a rollout is in progress; wait for it, or end it with rollout:abort");
         }
-        Updates.Order order = new Updates.Order(step.who(), Duration.ofMillis(step.watchMs()), step.dryRun());
+        Updates.Order order =
+                new Updates.Order(step.who(), Duration.ofMillis(step.watchMs()), step.dryRun(), step.errorPercent());
         Updates.Run run = step.distribution().isEmpty()
                 ? updates.undo(order)
                 : updates.apply(Path.of(step.distribution()), order);
@@ -128,7 +129,7 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
             return Last.refused("", "");
         }
         if (!step.run().outcome().isDone()) {
-            return new Last(step.id(), false, false, "", List.of());
+            return new Last(step.id(), false, false, "", List.of(), "");
         }
         Outcome outcome = step.run().outcome().join();
         return new Last(
@@ -136,6 +137,7 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
                 true,
                 outcome.isDone(),
                 outcome.text(),
-                step.run().changes().getNow(List.of()));
+                step.run().changes().getNow(List.of()),
+                step.run().version().getNow(""));
     }
 }

@@ -19,8 +19,16 @@ record UpdateCall(@Nullable Step begin) {
      * @param distribution empty for an undo
      * @param from the version that the node must run
      * @param watchMs how long the node watches its new handlers
+     * @param errorPercent how many of their requests may fail; null from a leading node that runs 0.1
      */
-    record Step(String id, String distribution, String from, String who, long watchMs, boolean dryRun) {}
+    record Step(
+            String id,
+            String distribution,
+            String from,
+            String who,
+            long watchMs,
+            boolean dryRun,
+            @Nullable Double errorPercent) {}
 
     /**
      * Immutable.
@@ -35,10 +43,11 @@ record UpdateCall(@Nullable Step begin) {
      * The node's last step; its {@code id} is empty if there was none since the start. Immutable.
      *
      * @param text the outcome, once the step is {@code over}
+     * @param version the release that the step takes over, once it is {@code done}; null from a node that runs 0.1
      */
-    record Last(String id, boolean over, boolean done, String text, List<Change> changes) {
+    record Last(String id, boolean over, boolean done, String text, List<Change> changes, @Nullable String version) {
         static Last refused(String id, String reason) {
-            return new Last(id, true, false, reason, List.of());
+            return new Last(id, true, false, reason, List.of(), "");
         }
     }
 }

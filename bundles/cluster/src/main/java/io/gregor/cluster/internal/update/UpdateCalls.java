@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** RolloutCalls nodes whose bundles are being replaced, from a node whose bundles may be. Immutable. */
+/** Calls nodes whose bundles are being replaced, from a node whose bundles may be. Immutable. */
 record UpdateCalls(RolloutHost host, NodeServices services) {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final long RETRY_MS = 250;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -48,7 +49,10 @@ final class UpdateLeader implements Watch.Nodes {
     private static final String SUBJECT = "release of the cluster";
     private static final long HANDLER_WATCH_MS = 5_000;
 
-    /** The outcome of a dry run names the version before any other. */
+    /** A stricter {@code --max-errors} is meant for the new release, and must not keep a node from going back. */
+    private static final double LEAST_ERROR_PERCENT_OF_UNDO = 1;
+
+    /** A node that runs 0.1 names the version only in the outcome of its dry run, before any other. */
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
 
     private final RolloutHost host;
@@ -90,19 +94,19 @@ final class UpdateLeader implements Watch.Nodes {
             survey(members);
             check();
         } catch (RuntimeException refused) {
-            return end(false, CallFaults.refusal(refused));
+            return end(Journal.State.REFUSED, false, CallFaults.refusal(refused));
         }
         String where = target + " " + members.describe(needed);
         if (terms.isDryRun()) {
             return new Result(true, "dry run: the nodes accept " + where + ", nothing has changed");
         }
-        note("in progress: " + where);
+        note(Journal.State.IN_PROGRESS, "in progress: " + where);
         try {
             changeAll(members);
         } catch (RuntimeException worse) {
             return isUndo() ? incomplete(CallFaults.reason(worse)) : goBack(CallFaults.reason(worse));
         }
-        return end(true, (isUndo() ? "undone: " : "updated: ") + where);
+        return end(Journal.State.OTHER, true, (isUndo() ? "undone: " : "updated: ") + where);
     }
 
     /** Each leading node says so before it asks, so of two that start at once, at least one gives up. */
@@ -146,10 +150,11 @@ final class UpdateLeader implements Watch.Nodes {
     }
 
     private void accept(int node, String running, UpdateCall.Last dryRun) {
-        String offered = VERSION.matcher(dryRun.text())
-                .results()
-                .map(MatchResult::group)
-                .findFirst()
+        String offered = Optional.ofNullable(dryRun.version())
+                .or(() -> VERSION.matcher(dryRun.text())
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst())
                 .orElseThrow(
                         () -> new IllegalArgumentException("node " + node + " names no version: " + dryRun.text()));
         if (!needed.isEmpty() && !offered.equals(target)) {
@@ -214,7 +219,7 @@ final class UpdateLeader implements Watch.Nodes {
             }
         }
         return faults.isEmpty()
-                ? end(false, "rolled back: " + reason)
+                ? end(Journal.State.OTHER, false, "rolled back: " + reason)
                 : incomplete(reason + "; " + String.join("; ", faults));
     }
 
@@ -230,21 +235,23 @@ final class UpdateLeader implements Watch.Nodes {
 
     private UpdateCall.Step step(String path, String from, boolean isDryRun) {
         long watchMs = Math.min(HANDLER_WATCH_MS, terms.durationMs());
-        return new UpdateCall.Step(UUID.randomUUID().toString(), path, from, terms.who(), watchMs, isDryRun);
+        double errorPercent = Math.max(terms.errorPercent(), path.isEmpty() ? LEAST_ERROR_PERCENT_OF_UNDO : 0);
+        return new UpdateCall.Step(
+                UUID.randomUUID().toString(), path, from, terms.who(), watchMs, isDryRun, errorPercent);
     }
 
     private Result incomplete(String reason) {
-        return end(false, "incomplete: " + reason + "; update:show --cluster shows the releases");
+        return end(Journal.State.OTHER, false, "incomplete: " + reason + "; update:show --cluster shows the releases");
     }
 
-    private Result end(boolean isDone, String text) {
+    private Result end(Journal.State state, boolean isDone, String text) {
         if (!terms.isDryRun()) {
-            note(text);
+            note(state, text);
         }
         return new Result(isDone, text);
     }
 
-    private void note(String result) {
+    private void note(Journal.State state, String result) {
         LOGGER.info("update of the cluster: {}", result);
         String was = before.values().stream().distinct().collect(joining(","));
         try {
@@ -254,6 +261,7 @@ final class UpdateLeader implements Watch.Nodes {
                             "shell",
                             Map.of(SUBJECT, was),
                             Map.of(SUBJECT, target.isEmpty() ? was : target),
+                            state,
                             result);
         } catch (IllegalStateException stopping) {
             LOGGER.warn("the journal lacks an update of the cluster: reason={}", stopping.getMessage());

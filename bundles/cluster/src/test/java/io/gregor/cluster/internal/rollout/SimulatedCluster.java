@@ -156,11 +156,11 @@ public final class SimulatedCluster {
         public Map<String, DispatchView.ApiTotals> totals() {
             return Map.of(
                     "Produce",
-                    new DispatchView.ApiTotals(requests, results, ns, 0),
+                    new DispatchView.ApiTotals(requests, results, ns),
                     "ApiVersions",
-                    new DispatchView.ApiTotals(connections, Map.of(), 0, 0),
+                    new DispatchView.ApiTotals(connections, Map.of(), 0),
                     DispatchView.FOLLOWER_FETCH,
-                    new DispatchView.ApiTotals(50L * second, Map.of(), 0, 0));
+                    new DispatchView.ApiTotals(50L * second, Map.of(), 0));
         }
 
         @Override
@@ -235,9 +235,17 @@ public final class SimulatedCluster {
         }
 
         @Override
-        public void add(String who, String source, Map<String, String> was, Map<String, String> is, String result) {
+        public void add(
+                String who,
+                String source,
+                Map<String, String> was,
+                Map<String, String> is,
+                Journal.State state,
+                String result) {
             journal.add(
-                    0, new JournalEntry(journal.size(), 0, who, source, LiveConfig.Scope.NODE, was, is, result, false));
+                    0,
+                    new JournalEntry(
+                            journal.size(), 0, who, source, LiveConfig.Scope.NODE, was, is, result, false, state));
         }
 
         @Override

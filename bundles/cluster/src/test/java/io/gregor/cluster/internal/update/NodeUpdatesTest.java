@@ -1,6 +1,7 @@
 package io.gregor.cluster.internal.update;
 
 import static io.gregor.cluster.internal.rollout.SimulatedCluster.terms;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.cluster.internal.rollout.SimulatedCluster;
@@ -10,6 +11,7 @@ import io.gregor.internal.handover.ClusterUpdateState;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
+import io.gregor.internal.rollout.RolloutTerms;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,8 @@ class NodeUpdatesTest {
         String offered = NEW;
         boolean isBroken;
         boolean isReplacing;
+        final List<Order> orders = new ArrayList<>();
+        UnaryOperator<String> dryRunText = version -> "dry run: it is newer than 0.0.1";
 
         Machine(SimulatedCluster.Node node) {
             this.node = node;
@@ -47,6 +52,14 @@ class NodeUpdatesTest {
 
         NodeUpdates bundle() {
             return new NodeUpdates(node, this, node.rollouts, state);
+        }
+
+        /** Neither reads nor writes the fields that 0.1 does not have. */
+        void speakAsRelease01() {
+            dryRunText = version -> "dry run: " + version + " can be taken over, nothing was changed";
+            node.updates =
+                    () -> (operation, caller, call) -> bundle().run(operation, caller, without("errorPercent", call))
+                            .thenApply(answer -> without("version", answer));
         }
 
         @Override
@@ -79,11 +92,12 @@ class NodeUpdatesTest {
         }
 
         private Run run(String version, Order order) {
+            orders.add(order);
             CompletableFuture<Outcome> outcome = new CompletableFuture<>();
             if (version.equals(running)) {
                 outcome.complete(new Outcome(false, "the node stays with " + running));
             } else if (order.isDryRun()) {
-                outcome.complete(new Outcome(true, "dry run: " + version + " can be taken over, nothing was changed"));
+                outcome.complete(new Outcome(true, dryRunText.apply(version)));
             } else {
                 isReplacing = true;
                 cluster.after(3_000, () -> {
@@ -97,6 +111,7 @@ class NodeUpdatesTest {
                 });
             }
             return new Run(
+                    CompletableFuture.completedFuture(version),
                     CompletableFuture.completedFuture(List.of(new Change("io.gregor.shell", Way.SHORT_WAIT, ""))),
                     outcome);
         }
@@ -199,10 +214,49 @@ class NodeUpdatesTest {
         assertThat(changes).containsExactly("3=0.1.0", "1=0.1.0");
     }
 
+    @Test
+    void everyNodeWatchesItsNewBundlesWithTheGivenLimitOfErrors() {
+        assertThat(update(withMaxErrors(20))).startsWith("updated");
+
+        assertThat(machines.values()).allSatisfy(machine -> assertThat(machine.orders)
+                .extracting(Updates.Order::errorPercent)
+                .containsExactly(20.0, 20.0));
+    }
+
+    @Test
+    void strictLimitOfErrorsDoesNotApplyToGoingBack() {
+        machine(3).isBroken = true;
+
+        assertThat(update(withMaxErrors(0))).startsWith("rolled back");
+        assertThat(machine(2).orders).extracting(Updates.Order::errorPercent).containsExactly(0.0, 0.0, 1.0);
+    }
+
+    @Test
+    void nodeOfAnOlderReleaseNamesTheVersionInWordsAndKeepsItsOwnLimit() {
+        machine(2).speakAsRelease01();
+
+        assertThat(update(withMaxErrors(20))).isEqualTo("updated: 0.1.1 nodes=1,2,3,9");
+        assertThat(machine(2).orders).extracting(Updates.Order::errorPercent).containsExactly(null, null);
+    }
+
+    private static byte[] without(String field, byte[] json) {
+        return new String(json, UTF_8)
+                .replaceAll(",\"" + field + "\":[^,}]*", "")
+                .getBytes(UTF_8);
+    }
+
+    private static RolloutTerms withMaxErrors(double percent) {
+        return new RolloutTerms("alice", 10_000, percent, 2, Set.of(), true, false, false);
+    }
+
     private String update(boolean isDryRun) {
+        return update(terms(Set.of(), false, isDryRun));
+    }
+
+    private String update(RolloutTerms terms) {
         return machine(1)
                 .bundle()
-                .apply(RELEASE, terms(Set.of(), false, isDryRun), cluster.progress::add)
+                .apply(RELEASE, terms, cluster.progress::add)
                 .join()
                 .text();
     }
