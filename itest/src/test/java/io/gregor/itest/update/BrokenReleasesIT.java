@@ -62,20 +62,15 @@ class BrokenReleasesIT {
 
     @Test
     void needsARestart() throws Exception {
-        next.changing(List.of("transport", "api", "internal-api"));
+        next.changing(List.of("transport", "api", "internal-api"))
+                .changing("quotas", jar -> jar.header("Gregor-Update", "restart"));
 
-        assertThat(refused("a restart is needed for part=io.gregor.api and 1 more"))
+        assertThat(refused("a restart is needed for part=io.gregor.api and 2 more"))
+                .containsPattern("io.gregor.quotas +restart +its versions disagree")
                 .containsPattern("io.gregor.handlers-cluster +live")
-                .containsPattern("io.gregor.transport +short wait")
+                .containsPattern("io.gregor.transport +short wait +requests wait while their connections move")
                 .containsPattern("io.gregor.internal-api +restart")
                 .contains("gregor drain");
-    }
-
-    @Test
-    void doesNotResolve() throws Exception {
-        next.changing("quotas", jar -> jar.imports("com.example.nowhere"));
-
-        refused("bundle=io.gregor.quotas: package missing: it needs com.example.nowhere");
     }
 
     @Test
@@ -119,7 +114,7 @@ class BrokenReleasesIT {
     }
 
     @Test
-    void statefulBundleDoesNotResolve() throws Exception {
+    void doesNotResolve() throws Exception {
         next.changing(List.of("transport"))
                 .changing("storage", jar -> NextRelease.append(jar, Constants.IMPORT_PACKAGE, "com.example.nowhere"));
 

@@ -21,10 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The framework's commands stop and start each stateful bundle under load, and requests only wait. */
 class StoppedBundlesComeBackIT {
-    /** {@code -Dgregor.it.stopped=transport,node} chooses among them. */
-    private static final List<String> BUNDLES =
-            List.of(System.getProperty("gregor.it.stopped", String.join(",", NextRelease.STATEFUL))
-                    .split(","));
+    /** {@code -Dgregor.it.stopped=transport,node} chooses among them, and runs all three commands for each. */
+    private static final List<String> BUNDLES = chosen(NextRelease.STATEFUL);
+
+    /**
+     * One bundle for each value of {@code Gregor-Update}. {@link ReleasesAreTakenOverIT} gives all of them new classes.
+     */
+    private static final List<String> RELOADED =
+            chosen(List.of("transport", "dispatch", "node", "plugins", "metadata", "controller", "replication"));
 
     private static final short METADATA_VERSION = 12;
 
@@ -43,6 +47,9 @@ class StoppedBundlesComeBackIT {
                 for (String bundle : BUNDLES) {
                     String id = row(bundle).split("\\|")[0].strip();
                     load.during("stop and start of " + bundle, () -> stopAndStart(bundle, id));
+                    if (!RELOADED.contains(bundle)) {
+                        continue;
+                    }
                     load.during("update of " + bundle, () -> succeed("felix:update " + id));
                     load.during("refresh of " + bundle, () -> {
                         succeed("felix:refresh " + id);
@@ -61,6 +68,11 @@ class StoppedBundlesComeBackIT {
             assertThat(home.resolve("data/.kafka_cleanshutdown")).exists();
             assertThat(node.loggedErrors()).isEmpty();
         }
+    }
+
+    private static List<String> chosen(List<String> usual) {
+        return List.of(
+                System.getProperty("gregor.it.stopped", String.join(",", usual)).split(","));
     }
 
     /** A client that connects while the bundle is away is served too. */
