@@ -21,7 +21,7 @@ import io.gregor.plugins.internal.DeployFiles;
 import io.gregor.plugins.internal.Deployer;
 import io.gregor.plugins.internal.deploy.LastingServices;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
-import io.gregor.plugins.internal.update.HandStops;
+import io.gregor.plugins.internal.update.ManualStopHook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ public final class PluginDeployer implements Deployer.Host {
         context.addBundleListener(onStopping);
         services.add(Plugins.class, deployer);
         services.add(RolloutKind.class, deployer.rollouts());
-        services.add(EventHook.class, new HandStops(context));
+        services.add(EventHook.class, new ManualStopHook(Handover.NODE));
         offerUpdates();
         deployed.installBarrier(deployer::whenInstalled);
         deployed.config(this::config);
@@ -111,7 +111,7 @@ public final class PluginDeployer implements Deployer.Host {
 
     private void offerUpdates() {
         try {
-            lasting.offer(Updates.class, deployer.updates(lasting.context()), Map.of());
+            lasting.offer(Updates.class, deployer.updates(Handover.NODE), Map.of());
         } catch (RefusedChangeException notADistribution) {
             LOGGER.info("the node cannot be updated: {}", notADistribution.reason());
         } catch (IOException fault) {

@@ -7,6 +7,19 @@ import java.util.Map;
  * A service of {@code node}. Shared: any thread; no method blocks.
  */
 public interface Journal {
+    /** What has become of a change. The names are stored in the journal and sent to other nodes. */
+    enum State {
+        APPLIED,
+        /** Applied until a later entry ends the trial, or the node stops. */
+        ON_TRIAL,
+        /** A change of the cluster, whose end is a later entry. */
+        IN_PROGRESS,
+        /** Nothing was stored or changed. */
+        REFUSED,
+        /** Any other outcome, such as a time-out or the end of a rollout. */
+        OTHER
+    }
+
     /**
      * Records a change that succeeded or failed.
      *
@@ -15,9 +28,15 @@ public interface Journal {
      * @param before the previous state by subject, for example {@code plugin io.example.masking} to {@code 1.0.0}; a
      *     new subject is absent
      * @param after the new state; a removed subject is absent
-     * @param result {@code applied} or {@code refused: …}, optionally followed by metrics
+     * @param result for people. Earlier releases read the state from its first word, {@code applied} or {@code refused}
      */
-    void add(String who, String source, Map<String, String> before, Map<String, String> after, String result);
+    void add(
+            String who,
+            String source,
+            Map<String, String> before,
+            Map<String, String> after,
+            State state,
+            String result);
 
     /** Whether the last applied change of this subject left it with this value. */
     boolean isLast(String subject, String value);

@@ -1,5 +1,6 @@
 package io.gregor.internal.change;
 
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.SecretKeys;
 import io.gregor.internal.node.SecretValues;
@@ -112,6 +113,7 @@ public interface LiveConfig {
      * @param result {@code applied}, {@code refused: …} or {@code unknown: …}, with the report of the follow-up work
      * @param isOfSettings whether it is a change of settings; else {@code before} and {@code after} are as in
      *     {@link Journal}
+     * @param state what programs go by, since the wording of {@code result} may change
      */
     record JournalEntry(
             long number,
@@ -122,12 +124,66 @@ public interface LiveConfig {
             Map<String, String> before,
             Map<String, String> after,
             String result,
-            boolean isOfSettings) {
+            boolean isOfSettings,
+            State state) {
         /** The source of a reload of the configuration file. */
         public static final String FROM_FILE = "file";
 
         /** In a long entry that was not applied, this key has the number of the keys that are left out. */
         public static final String MORE_KEYS = "(more keys)";
+
+        /** An entry as release 0.1 wrote it, whose state is only in its texts. */
+        public JournalEntry(
+                long number,
+                long timeMs,
+                String who,
+                String source,
+                Scope scope,
+                Map<String, String> before,
+                Map<String, String> after,
+                String result,
+                boolean isOfSettings) {
+            this(
+                    number,
+                    timeMs,
+                    who,
+                    source,
+                    scope,
+                    before,
+                    after,
+                    result,
+                    isOfSettings,
+                    stateIn(isOfSettings ? Map.of() : after, result));
+        }
+
+        private static State stateIn(Map<String, String> subjects, String result) {
+            if (result.startsWith("applied")) {
+                boolean isTrial = subjects.values().stream().anyMatch(text -> text.contains(" on trial ("));
+                return isTrial ? State.ON_TRIAL : State.APPLIED;
+            }
+            if (subjects.containsValue("in progress")) {
+                return State.IN_PROGRESS;
+            }
+            return result.startsWith("refused") ? State.REFUSED : State.OTHER;
+        }
+
+        /** Returns the entry with the state of this name; unchanged if the name is empty or of a later release. */
+        public JournalEntry withState(String name) {
+            for (State known : State.values()) {
+                if (known.name().equals(name)) {
+                    return with(known, result);
+                }
+            }
+            return this;
+        }
+
+        public JournalEntry with(State next, String text) {
+            return new JournalEntry(number, timeMs, who, source, scope, before, after, text, isOfSettings, next);
+        }
+
+        public boolean isApplied() {
+            return state == State.APPLIED || state == State.ON_TRIAL;
+        }
 
         /** Returns the entry with its secret values hidden, also in the result. Earlier releases have kept some. */
         public JournalEntry withoutSecrets() {
@@ -140,7 +196,16 @@ public interface LiveConfig {
                     .and(SecretValues.of(after, key -> false))
                     .hiddenIn(result.substring(status.length()));
             return new JournalEntry(
-                    number, timeMs, who, source, scope, shown(before), shown(after), status + reason, isOfSettings);
+                    number,
+                    timeMs,
+                    who,
+                    source,
+                    scope,
+                    shown(before),
+                    shown(after),
+                    status + reason,
+                    isOfSettings,
+                    state);
         }
 
         private static Map<String, String> shown(Map<String, String> values) {

@@ -113,8 +113,8 @@ public interface DispatchView {
      * The completed requests of an API since the node started. Immutable.
      *
      * @param results how many responses, or partitions of responses, had each error or {@link Errors#NONE}
-     * @param activeNs their time in queues, filters and handlers
-     * @param remoteNs their wait for records, followers, group members or the controller
+     * @param timeNs their time in queues, filters and handlers, and their wait for followers or the controller; not the
+     *     wait that a request such as Fetch or JoinGroup asks for
      */
-    record ApiTotals(long requests, Map<Errors, Long> results, long activeNs, long remoteNs) {}
+    record ApiTotals(long requests, Map<Errors, Long> results, long timeNs) {}
 }

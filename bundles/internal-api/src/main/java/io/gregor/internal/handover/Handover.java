@@ -39,6 +39,28 @@ public final class Handover {
 
     Handover() {}
 
+    public Handover(BooleanSupplier isRunning, BundleContext context) {
+        open(isRunning, context);
+    }
+
+    public BundleContext lasting() {
+        return Objects.requireNonNull(lasting);
+    }
+
+    public void begin(UpdateInProgress next) {
+        overlap = next.overlap();
+        onRefusal = next.onRefusal();
+    }
+
+    public void end() {
+        overlap = Overlap.NONE;
+        onRefusal = null;
+    }
+
+    public boolean isUpdating() {
+        return isTrying();
+    }
+
     void open(BooleanSupplier isRunning, @Nullable BundleContext context) {
         isNodeRunning = isRunning;
         lasting = context;

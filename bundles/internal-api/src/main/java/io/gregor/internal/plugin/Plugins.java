@@ -74,7 +74,7 @@ public interface Plugins {
      * @param sinceMs when it entered this state, in milliseconds since the epoch
      * @param reason why it is broken or waits, and what to do, on one line; else empty
      * @param services what it offers, a line each: handlers with keys and versions, filters with keys and order, others
-     * @param trial the lines that describe the terms and metrics of its trial; empty without a trial
+     * @param trial the terms and metrics of its trial, in the lines in which they are shown; empty without a trial
      * @param accounts its metrics, by role
      */
     record Plugin(
@@ -85,8 +85,25 @@ public interface Plugins {
             long sinceMs,
             String reason,
             List<String> services,
-            List<String> trial,
+            List<List<Figure>> trial,
             List<RoleAccount> accounts) {}
+
+    /**
+     * A term or a metric of a trial. Immutable.
+     *
+     * @param name its name in JSON, which is stable
+     * @param value a number or a string
+     * @param text as people read it, such as {@code share=30%}
+     */
+    record Figure(String name, Object value, String text) {
+        public static Figure of(String name, Object value) {
+            return new Figure(name, value, name + "=" + value);
+        }
+
+        public static String line(List<Figure> figures) {
+            return String.join(" ", figures.stream().map(Figure::text).toList());
+        }
+    }
 
     /** The metrics of a plugin in one role. Immutable. */
     record RoleAccount(String role, ServingBundles.Account account) {}

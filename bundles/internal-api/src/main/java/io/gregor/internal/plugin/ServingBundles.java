@@ -61,7 +61,10 @@ public interface ServingBundles {
             long filterNs,
             long allocatedBytes) {}
 
-    /** The handler counters of {@link Account} for one API key. Immutable. */
-    record KeyAccount(
-            long bundleId, short apiKey, long requests, long failures, long errors, long busyNs, long responseNs) {}
+    /**
+     * The handler counters of {@link Account} for one API key. Immutable.
+     *
+     * @param timeNs {@code responseNs}; {@code busyNs} for an API whose responses wait by design, such as Fetch
+     */
+    record KeyAccount(long bundleId, short apiKey, long requests, long failures, long errors, long timeNs) {}
 }

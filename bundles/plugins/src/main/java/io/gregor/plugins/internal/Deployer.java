@@ -184,8 +184,8 @@ public final class Deployer implements Plugins {
     }
 
     /** Creates the service that updates the distribution on the deployer thread. */
-    public Updates updates(BundleContext context) throws RefusedChangeException, IOException {
-        return new Updater(context, deployment, trials, thread, host::isNodeReady);
+    public Updates updates(io.gregor.internal.handover.Handover handover) throws RefusedChangeException, IOException {
+        return new Updater(handover, deployment, trials, thread, host::isNodeReady);
     }
 
     private long poll() {

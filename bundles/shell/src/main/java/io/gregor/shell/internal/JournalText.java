@@ -116,7 +116,7 @@ public record JournalText(List<JournalEntry> entries) {
     public static boolean isLast(JournalEntry entry) {
         String result = entry.result();
         return entry.isOfSettings()
-                && result.startsWith("applied")
+                && entry.isApplied()
                 && !result.contains("takes back")
                 && !result.contains("taken back by");
     }

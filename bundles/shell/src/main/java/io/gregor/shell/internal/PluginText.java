@@ -1,6 +1,7 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.RoleAccount;
 import io.gregor.internal.plugin.ServingBundles.Account;
@@ -9,11 +10,13 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats plugins for {@code plugin:list} and {@code plugin:show}. Immutable.
@@ -56,7 +59,7 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
                                 Cell.time(plugin.sinceMs()),
                                 plugin.file().getFileName(),
                                 Cell.orNone(plugin.reason()))
-                        .with("trial", TrialFigures.of(plugin.trial())));
+                        .with("trial", trial(plugin)));
         return table.matching(filters);
     }
 
@@ -98,14 +101,21 @@ public record PluginText(List<Plugin> plugins, Map<String, List<FilterRow>> filt
         }
         lines(details, "services", plugin.services());
         lines(details, "filters", filtersOf(plugin));
-        lines(details, "trial", plugin.trial());
+        lines(details, "trial", plugin.trial().stream().map(Figure::line).toList());
         Table accounts = accounts(plugin);
         return details.printLines(plugin.accounts().isEmpty() ? "" : "\n" + accounts.text())
                 .with("reason", Cell.orNone(plugin.reason()))
                 .with("services", plugin.services())
                 .with("filters", filtersOf(plugin))
-                .with("trial", TrialFigures.of(plugin.trial()))
+                .with("trial", trial(plugin))
                 .with("roles", accounts);
+    }
+
+    /** Returns null without a trial. */
+    private static @Nullable Map<String, Object> trial(Plugin plugin) {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        plugin.trial().forEach(line -> line.forEach(figure -> figures.put(figure.name(), figure.value())));
+        return figures.isEmpty() ? null : figures;
     }
 
     private List<String> filtersOf(Plugin plugin) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.RoleAccount;
 import io.gregor.internal.plugin.Plugins.State;
@@ -27,7 +28,9 @@ class PluginTextTest {
                             0,
                             "",
                             List.of("handler 10000 v0-0", "handler 10001 v0-2"),
-                            List.of("share=30%", "requests=100 errors=4"),
+                            List.of(
+                                    List.of(new Figure("sharePercent", 30, "share=30%")),
+                                    List.of(Figure.of("requests", 100), Figure.of("errors", 4))),
                             List.of(new RoleAccount("broker", SERVED), new RoleAccount("controller", OTHER))),
                     plugin("io.example.echo", State.LIVE, ""),
                     plugin("half.jar", State.BROKEN, "it is no jar: copy it again")),

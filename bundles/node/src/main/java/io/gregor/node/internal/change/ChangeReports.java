@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Scope;
@@ -35,8 +36,9 @@ final class ChangeReports {
 
     /** Reports a change that was refused and not stored. */
     void refused(PendingChange change, ApiError reason) {
-        long number =
-                change.proposal().isDryRun() ? NO_NUMBER : write(change, "refused: " + reason.messageWithFallback());
+        long number = change.proposal().isDryRun()
+                ? NO_NUMBER
+                : write(change, State.REFUSED, "refused: " + reason.messageWithFallback());
         end(change, reason, number, nothing());
     }
 
@@ -47,10 +49,10 @@ final class ChangeReports {
 
     /** Reports a change that is in effect. Adds the report of its follow-up work to the journal later. */
     void applied(PendingChange change, CompletableFuture<String> report) {
-        long number = write(change, JournalLine.APPLIED);
+        long number = write(change, State.APPLIED, JournalLine.APPLIED);
         var unused = report.thenAccept(text -> scheduler.soon(() -> {
             if (!text.isEmpty()) {
-                write(change, JournalLine.APPLIED + ", " + text);
+                write(change, State.APPLIED, JournalLine.APPLIED + ", " + text);
             }
         }));
         end(change, ApiError.NONE, number, report);
@@ -58,7 +60,7 @@ final class ChangeReports {
 
     /** Reports a stored change that some parts failed to commit. */
     void failed(PendingChange change, Map<String, String> failed, CompletableFuture<String> report) {
-        long number = write(change, "failed: " + failed);
+        long number = write(change, State.OTHER, "failed: " + failed);
         String message = "the change could not be applied: " + String.join("; ", Set.copyOf(failed.values()))
                 + "; it stays stored and can take effect later unless the controller takes the previous values back:"
                 + " check with config:show";
@@ -67,7 +69,7 @@ final class ChangeReports {
 
     /** Reports a time-out to the caller. {@link Outcome#after} completes when the change is committed or given up. */
     void unknown(PendingChange change, String reason) {
-        long number = write(change, "unknown: " + reason);
+        long number = write(change, State.OTHER, "unknown: " + reason);
         String message = "the outcome is unknown: " + reason
                 + "; the change takes effect as soon as it appears in the metadata log";
         change.outcome().complete(new Outcome(new ApiError(Errors.REQUEST_TIMED_OUT, message), number, change.after()));
@@ -90,7 +92,8 @@ final class ChangeReports {
                                 PendingChange.only(before.of(scope), keys),
                                 PendingChange.only(now.of(scope), keys),
                                 unapplied.isEmpty() ? JournalLine.APPLIED : "not applied: " + unapplied,
-                                true),
+                                true,
+                                unapplied.isEmpty() ? State.APPLIED : State.OTHER),
                         NO_NUMBER));
             }
         }
@@ -98,18 +101,23 @@ final class ChangeReports {
 
     /** Records a change of something other than settings. The calling bundle has logged it already. */
     void recordNonSettings(
-            String who, String source, Map<String, String> before, Map<String, String> after, String result) {
+            String who,
+            String source,
+            Map<String, String> before,
+            Map<String, String> after,
+            State state,
+            String result) {
         JournalEntry entry = new JournalEntry(
-                journal.nextNumber(), nowMs.getAsLong(), who, source, Scope.NODE, before, after, result, false);
+                journal.nextNumber(), nowMs.getAsLong(), who, source, Scope.NODE, before, after, result, false, state);
         journal.put(new JournalLine(entry, NO_NUMBER));
     }
 
     /** Records a reload of the file, and later the report of its follow-up work. Returns its number. */
     long reloaded(String who, Map<String, String> before, Map<String, String> after, CompletableFuture<String> report) {
-        JournalLine line = ofFile(who, before, after, JournalLine.APPLIED);
+        JournalLine line = ofFile(who, before, after, State.APPLIED, JournalLine.APPLIED);
         var unused = report.thenAccept(text -> scheduler.soon(() -> {
             if (!text.isEmpty()) {
-                write(line.with(JournalLine.APPLIED + ", " + text));
+                write(line.with(State.APPLIED, JournalLine.APPLIED + ", " + text));
             }
         }));
         return write(line);
@@ -117,11 +125,12 @@ final class ChangeReports {
 
     /** Records a reload of the file that has changed nothing. Returns its number. */
     long reloadRefused(String who, Map<String, String> before, Map<String, String> after, String reason) {
-        return write(ofFile(who, before, after, "refused: " + reason));
+        return write(ofFile(who, before, after, State.REFUSED, "refused: " + reason));
     }
 
     /** Not a change of settings for the journal, because only dynamic values can be undone. */
-    private JournalLine ofFile(String who, Map<String, String> before, Map<String, String> after, String result) {
+    private JournalLine ofFile(
+            String who, Map<String, String> before, Map<String, String> after, State state, String result) {
         return new JournalLine(
                 new JournalEntry(
                         journal.nextNumber(),
@@ -132,7 +141,8 @@ final class ChangeReports {
                         before,
                         after,
                         result,
-                        false),
+                        false,
+                        state),
                 NO_NUMBER);
     }
 
@@ -141,8 +151,8 @@ final class ChangeReports {
         change.outcome().complete(new Outcome(error, number, change.after()));
     }
 
-    private long write(PendingChange change, String result) {
-        return write(change.line(result, journal.nextNumber(), nowMs.getAsLong()));
+    private long write(PendingChange change, State state, String result) {
+        return write(change.line(state, result, journal.nextNumber(), nowMs.getAsLong()));
     }
 
     private long write(JournalLine line) {

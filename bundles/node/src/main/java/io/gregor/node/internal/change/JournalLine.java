@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.SecretKeys;
@@ -29,7 +30,8 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
 
     private static final String SEALED = "sealed";
 
-    private static final String REFUSED = "refused";
+    /** Absent in journals of release 0.1, which ignores it. */
+    private static final String STATE = "state";
 
     /** A longer entry is abridged. */
     private static final int MAX_CHARS = 16 * 1024;
@@ -47,12 +49,12 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
     }
 
     boolean isApplied() {
-        return entry.result().startsWith(APPLIED);
+        return entry.isApplied();
     }
 
     /** Whether nothing was stored or changed. */
     boolean isRefusal() {
-        return entry.result().startsWith(REFUSED);
+        return entry.state() == State.REFUSED;
     }
 
     /** About the size of the entry. */
@@ -87,7 +89,8 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
                         abridged(entry.before()),
                         abridged(entry.after()),
                         abridged(entry.result()),
-                        entry.isOfSettings()),
+                        entry.isOfSettings(),
+                        entry.state()),
                 undoes);
     }
 
@@ -119,25 +122,12 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
 
     /** Keeps only the first word of the result. */
     JournalLine withoutReason() {
-        return with(entry.result().split(":", 2)[0] + ": " + SecretKeys.HIDDEN);
+        return with(entry.state(), entry.result().split(":", 2)[0] + ": " + SecretKeys.HIDDEN);
     }
 
     /** Returns a copy with another result. */
-    JournalLine with(String result) {
-        return new JournalLine(with(entry, result), undoes, sealed);
-    }
-
-    private static JournalEntry with(JournalEntry entry, String result) {
-        return new JournalEntry(
-                entry.number(),
-                entry.timeMs(),
-                entry.who(),
-                entry.source(),
-                entry.scope(),
-                entry.before(),
-                entry.after(),
-                result,
-                entry.isOfSettings());
+    JournalLine with(State state, String result) {
+        return new JournalLine(entry.with(state, result), undoes, sealed);
     }
 
     /** Returns the entry for display. Its result names the change that it undoes and the change that undid it. */
@@ -145,7 +135,7 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
         String result = entry.result()
                 + (undoes < 0 ? "" : "; takes back " + undoes)
                 + (undoneBy < 0 ? "" : "; taken back by " + undoneBy);
-        return with(entry, result);
+        return entry.with(entry.state(), result);
     }
 
     String json() {
@@ -158,6 +148,7 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
         entry.before().forEach(line.putObject("before")::put);
         entry.after().forEach(line.putObject("after")::put);
         line.put("result", entry.result());
+        line.put(STATE, entry.state().name());
         if (!entry.isOfSettings()) {
             line.put(OF_SETTINGS, false);
         }
@@ -188,7 +179,9 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
                     line.path("result").asText(),
                     line.path(OF_SETTINGS).asBoolean(true));
             return new JournalLine(
-                    entry, line.path("takesBack").asLong(-1), line.path(SEALED).asText());
+                    entry.withState(line.path(STATE).asText()),
+                    line.path("takesBack").asLong(-1),
+                    line.path(SEALED).asText());
         } catch (DateTimeException | ArithmeticException noTime) {
             throw new IllegalArgumentException("no time: " + json, noTime);
         }

@@ -52,7 +52,8 @@ final class JournalSeal {
                 withoutPasswords(entry.before()),
                 withoutPasswords(entry.after()),
                 hidden.result(),
-                entry.isOfSettings());
+                entry.isOfSettings(),
+                entry.state());
         boolean isNeeded = entry.isOfSettings() && line.isApplied() && !kept.equals(hidden);
         return new JournalLine(
                 hidden, line.undoes(), isNeeded ? encrypt(new JournalLine(kept, line.undoes()).json()) : line.sealed());

@@ -1,6 +1,7 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.util.Map;
 
 /** Lets other bundles record changes of plugins and certificates in the {@link ChangeJournal}. Shared: any thread. */
@@ -16,16 +17,22 @@ final class JournalService implements Journal {
     }
 
     @Override
-    public void add(String who, String source, Map<String, String> before, Map<String, String> after, String result) {
+    public void add(
+            String who,
+            String source,
+            Map<String, String> before,
+            Map<String, String> after,
+            State state,
+            String result) {
         Map<String, String> was = Map.copyOf(before);
         Map<String, String> is = Map.copyOf(after);
-        thread.soon(() -> reports.recordNonSettings(who, source, was, is, result));
+        thread.soon(() -> reports.recordNonSettings(who, source, was, is, state, result));
     }
 
     @Override
     public boolean isLast(String subject, String value) {
         return journal.entries().stream()
-                .filter(entry -> entry.result().startsWith(JournalLine.APPLIED))
+                .filter(JournalEntry::isApplied)
                 .filter(entry ->
                         entry.before().containsKey(subject) || entry.after().containsKey(subject))
                 .findFirst()

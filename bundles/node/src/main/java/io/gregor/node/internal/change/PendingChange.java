@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Proposal;
@@ -150,10 +151,10 @@ final class PendingChange {
     }
 
     /** Returns the change's journal line with this result. The first call assigns the number. */
-    JournalLine line(String result, long nextNumber, long nowMs) {
+    JournalLine line(Journal.State outcome, String result, long nextNumber, long nowMs) {
         JournalLine known = line;
         line = known != null
-                ? known.with(result)
+                ? known.with(outcome, result)
                 : new JournalLine(
                         new JournalEntry(
                                 nextNumber,
@@ -166,7 +167,8 @@ final class PendingChange {
                                         proposal.values().keySet()),
                                 only(proposal.values(), keys()),
                                 result,
-                                true),
+                                true,
+                                outcome),
                         undoes);
         return line;
     }

@@ -2,6 +2,7 @@ package io.gregor.node.internal.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Scope;
@@ -162,7 +163,8 @@ class ChangeJournalTest {
     void pluginChangesAreKeptWithSettingChangesAcrossARestart() {
         ReconfigurationRig rig = ReconfigurationRig.running(home, part);
         rig.change(Scope.NODE, "num.io.threads=9");
-        rig.reports.recordNonSettings("jane", "shell", Map.of(), Map.of("plugin io.example.echo", "1.0.0"), "applied");
+        rig.reports.recordNonSettings(
+                "jane", "shell", Map.of(), Map.of("plugin io.example.echo", "1.0.0"), State.APPLIED, "applied");
 
         List<JournalEntry> read = ChangeJournal.open(home).entries();
 
@@ -176,7 +178,8 @@ class ChangeJournalTest {
     void aChangeOfSomethingElseIsNotUndoneAndTheLastOneIsTheLastOfSettings() {
         ReconfigurationRig rig = ReconfigurationRig.running(home, part);
         rig.change(Scope.NODE, "num.io.threads=9");
-        rig.reports.recordNonSettings("", "deploy", Map.of("plugin a", "1"), Map.of("plugin a", "2"), "applied");
+        rig.reports.recordNonSettings(
+                "", "deploy", Map.of("plugin a", "1"), Map.of("plugin a", "2"), State.APPLIED, "applied");
 
         assertThat(refusal(rig, 2))
                 .isEqualTo("change 2 is not a change of settings and cannot be undone here: remove a plugin with"

@@ -25,9 +25,9 @@ public record BundleManifest(String symbolicName, Version version, Set<String> e
     /**
      * Reads the manifest of a jar.
      *
-     * @throws RefusedJarException if the jar is not a bundle, is a fragment or has an invalid version
+     * @throws RefusedChangeException if the jar is not a bundle, is a fragment or has an invalid version
      */
-    public static BundleManifest read(Path jar) throws RefusedJarException, IOException {
+    public static BundleManifest read(Path jar) throws RefusedChangeException, IOException {
         return of(headers(jar));
     }
 
@@ -46,16 +46,16 @@ public record BundleManifest(String symbolicName, Version version, Set<String> e
         }
     }
 
-    static BundleManifest of(Attributes attributes) throws RefusedJarException {
+    static BundleManifest of(Attributes attributes) throws RefusedChangeException {
         String name = attributes.getValue(Constants.BUNDLE_SYMBOLICNAME);
         if (name == null
                 || withoutDirectives(name).isEmpty()
                 || attributes.getValue(Constants.BUNDLE_MANIFESTVERSION) == null) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it is not an OSGi bundle: its manifest has no Bundle-SymbolicName", HOW_TO_MAKE_ONE);
         }
         if (attributes.getValue(Constants.FRAGMENT_HOST) != null) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it is a fragment of another bundle (Fragment-Host), which cannot be attached while the host runs",
                     "put its classes into a bundle of their own");
         }
@@ -66,11 +66,11 @@ public record BundleManifest(String symbolicName, Version version, Set<String> e
                 false);
     }
 
-    private static Version version(@Nullable String text) throws RefusedJarException {
+    private static Version version(@Nullable String text) throws RefusedChangeException {
         try {
             return Version.parseVersion(text);
         } catch (IllegalArgumentException fault) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "Bundle-Version=" + text + " is not a valid version",
                     "write it as 1.2.3 or 1.2.3.anything in the build");
         }

@@ -28,13 +28,13 @@ final class FileOwnership {
     /**
      * Checks a directory or a jar. For a symbolic link, also checks the target and the target's directory.
      *
-     * @throws RefusedJarException if another user could change it; names the file, its owner and mode, and the remedy
+     * @throws RefusedChangeException if another user could change it; names the file, its owner and mode, and the remedy
      */
-    void check(Path path) throws RefusedJarException, IOException {
+    void check(Path path) throws RefusedChangeException, IOException {
         Path at = path.toAbsolutePath();
         for (int links = 0; Files.isSymbolicLink(at); links++) {
             if (links == MOST_LINKS) {
-                throw new RefusedJarException("too many links: file=" + path, "put the jar itself there");
+                throw new RefusedChangeException("too many links: file=" + path, "put the jar itself there");
             }
             checkOwner(at);
             at = at.resolveSibling(Files.readSymbolicLink(at)).normalize();
@@ -64,7 +64,7 @@ final class FileOwnership {
         return parent;
     }
 
-    private void checkOne(Path file) throws RefusedJarException, IOException {
+    private void checkOne(Path file) throws RefusedChangeException, IOException {
         checkOwner(file);
         Set<PosixFilePermission> mode = attributes(file).permissions();
         if (mode.contains(PosixFilePermission.GROUP_WRITE) || mode.contains(PosixFilePermission.OTHERS_WRITE)) {
@@ -75,7 +75,7 @@ final class FileOwnership {
         }
     }
 
-    private void checkOwner(Path file) throws RefusedJarException, IOException {
+    private void checkOwner(Path file) throws RefusedChangeException, IOException {
         if (!attributes(file).owner().getName().equals(user)) {
             throw unsafe(
                     file,
@@ -110,9 +110,9 @@ final class FileOwnership {
         return path.matches("[\\w./+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 
-    private static RefusedJarException unsafe(Path file, String why, String advice) throws IOException {
+    private static RefusedChangeException unsafe(Path file, String why, String advice) throws IOException {
         PosixFileAttributes found = attributes(file);
-        return new RefusedJarException(
+        return new RefusedChangeException(
                 why + ": path=" + file + " owner=" + found.owner().getName() + " mode="
                         + PosixFilePermissions.toString(found.permissions()),
                 advice);

@@ -9,8 +9,8 @@ public interface JarCheck {
      * Checks a jar.
      *
      * @param jar a complete, private copy of the jar
-     * @throws RefusedJarException if the jar must not be installed
+     * @throws RefusedChangeException if the jar must not be installed
      * @throws IOException if it cannot be read
      */
-    void check(Path jar) throws RefusedJarException, IOException;
+    void check(Path jar) throws RefusedChangeException, IOException;
 }

@@ -65,10 +65,10 @@ public final class JarIntake {
      * Copies and checks a jar or a folder.
      *
      * @return empty if it is incomplete, usually because it is still being written
-     * @throws RefusedJarException if it must not be used
+     * @throws RefusedChangeException if it must not be used
      * @throws IOException if it cannot be read, for example because it was deleted
      */
-    public Optional<CheckedJar> take(Path file) throws RefusedJarException, IOException {
+    public Optional<CheckedJar> take(Path file) throws RefusedChangeException, IOException {
         checkOwner(file);
         boolean isFolder = Files.isDirectory(file);
         Path copy = copies.resolve(count.incrementAndGet() + (isFolder ? "" : ".jar"));
@@ -84,7 +84,7 @@ public final class JarIntake {
         }
     }
 
-    private Optional<CheckedJar> takeJar(Path file, Path copy) throws RefusedJarException, IOException {
+    private Optional<CheckedJar> takeJar(Path file, Path copy) throws RefusedChangeException, IOException {
         long changedNs = changedNs(file);
         Files.copy(file, copy);
         if (!JarCompleteness.isComplete(copy)) {
@@ -97,7 +97,7 @@ public final class JarIntake {
     }
 
     /** A folder and its jars are a class path, whatever their manifests say. */
-    private Optional<CheckedJar> takeFolder(Path folder, Path copy) throws RefusedJarException, IOException {
+    private Optional<CheckedJar> takeFolder(Path folder, Path copy) throws RefusedChangeException, IOException {
         String before = PluginFolder.stamp(folder);
         long changedNs = changedNs(folder);
         List<Path> jars = new ArrayList<>();
@@ -115,13 +115,13 @@ public final class JarIntake {
             return Optional.empty();
         }
         if (jars.isEmpty()) {
-            throw new RefusedJarException("the folder has no jar", "put the plugin's jars into it, or delete it");
+            throw new RefusedChangeException("the folder has no jar", "put the plugin's jars into it, or delete it");
         }
         for (Path jar : jars) {
             try {
                 check(jar);
-            } catch (RefusedJarException why) {
-                throw new RefusedJarException("jar=" + copy.relativize(jar) + ": " + why.reason(), why.advice());
+            } catch (RefusedChangeException why) {
+                throw new RefusedChangeException("jar=" + copy.relativize(jar) + ": " + why.reason(), why.advice());
             }
         }
         for (Path other : others) {
@@ -140,20 +140,20 @@ public final class JarIntake {
         try {
             check(file);
             return true;
-        } catch (RefusedJarException | IOException unsigned) {
+        } catch (RefusedChangeException | IOException unsigned) {
             return false;
         }
     }
 
     /** Applies the added checks, such as that of the signature, to a jar that nobody else can change. */
-    public void check(Path jar) throws RefusedJarException, IOException {
+    public void check(Path jar) throws RefusedChangeException, IOException {
         for (JarCheck check : checks) {
             check.check(jar);
         }
     }
 
     /** Checks that no other user can change the jar or its directory. */
-    void checkOwner(Path file) throws RefusedJarException, IOException {
+    void checkOwner(Path file) throws RefusedChangeException, IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory != null) {
             ownership().check(directory);
@@ -175,7 +175,7 @@ public final class JarIntake {
     }
 
     /** Checks that no other user can put jars into the directory. */
-    public void checkDirectory(Path directory) throws RefusedJarException, IOException {
+    public void checkDirectory(Path directory) throws RefusedChangeException, IOException {
         ownership().check(directory);
     }
 

@@ -32,16 +32,16 @@ public final class PlainManifest {
      *
      * @param file the jar or the folder in {@code deploy/}
      * @param jars complete copies of its jars, under their own names
-     * @throws RefusedJarException if there is no class in them, or the name is one of Gregor's
+     * @throws RefusedChangeException if there is no class in them, or the name is one of Gregor's
      */
-    static BundleManifest of(Path file, List<Path> jars) throws RefusedJarException, IOException {
+    static BundleManifest of(Path file, List<Path> jars) throws RefusedChangeException, IOException {
         String name = name(file);
         if (name.startsWith("io.gregor.")) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it is not an OSGi bundle, but its name is like those of Gregor's bundles", "rename it");
         }
         if (!hasClass(jars)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it is not an OSGi bundle, and has no class", "deploy the jar with the plugin's classes");
         }
         Version version = inName(file);

@@ -49,7 +49,7 @@ final class SignatureCheck implements JarCheck {
     }
 
     @Override
-    public void check(Path jar) throws RefusedJarException, IOException {
+    public void check(Path jar) throws RefusedChangeException, IOException {
         try (JarFile file = new JarFile(jar.toFile(), true)) {
             Set<String> names = names(file);
             Set<String> signed = new HashSet<>();
@@ -66,17 +66,18 @@ final class SignatureCheck implements JarCheck {
                 }
             }
             if (signed.isEmpty()) {
-                throw new RefusedJarException("nothing in it is signed", advice);
+                throw new RefusedChangeException("nothing in it is signed", advice);
             }
             checkOtherSections(file, names, signed);
             accepted.forEach(this::warnOfUsage);
         } catch (SecurityException broken) {
-            throw new RefusedJarException("its signature does not match its content: " + broken.getMessage(), advice);
+            throw new RefusedChangeException(
+                    "its signature does not match its content: " + broken.getMessage(), advice);
         }
     }
 
     /** Of two entries with one name, only one can be read and verified. */
-    private static Set<String> names(JarFile file) throws RefusedJarException {
+    private static Set<String> names(JarFile file) throws RefusedChangeException {
         Set<String> names = new HashSet<>();
         for (JarEntry entry : Collections.list(file.entries())) {
             if (!names.add(normalized(entry.getName()))) {
@@ -87,7 +88,7 @@ final class SignatureCheck implements JarCheck {
     }
 
     /** Java returns {@code a/b/} when it is asked for {@code a/b}. The size that the jar states may be false. */
-    private static void checkEmpty(JarFile file, JarEntry directory) throws RefusedJarException, IOException {
+    private static void checkEmpty(JarFile file, JarEntry directory) throws RefusedChangeException, IOException {
         try (InputStream content = file.getInputStream(directory)) {
             if (content.read() >= 0) {
                 throw changed("it has unsigned content in a directory: entry=" + directory.getName());
@@ -95,20 +96,20 @@ final class SignatureCheck implements JarCheck {
         }
     }
 
-    private List<CodeSigner> signers(JarFile file, JarEntry entry) throws RefusedJarException, IOException {
+    private List<CodeSigner> signers(JarFile file, JarEntry entry) throws RefusedChangeException, IOException {
         try (InputStream content = file.getInputStream(entry)) {
             content.transferTo(OutputStream.nullOutputStream());
         }
         CodeSigner[] signers = entry.getCodeSigners();
         if (signers == null) {
-            throw new RefusedJarException("it is not signed: entry=" + entry.getName(), advice);
+            throw new RefusedChangeException("it is not signed: entry=" + entry.getName(), advice);
         }
         return List.of(signers);
     }
 
-    private void checkTrust(List<CodeSigner> signers, JarEntry entry) throws RefusedJarException {
+    private void checkTrust(List<CodeSigner> signers, JarEntry entry) throws RefusedChangeException {
         if (signers.stream().noneMatch(trusted::trusts)) {
-            throw new RefusedJarException(
+            throw new RefusedChangeException(
                     "it is signed with a certificate that " + store + " does not trust: entry=" + entry.getName(),
                     advice);
         }
@@ -119,7 +120,7 @@ final class SignatureCheck implements JarCheck {
      * package. The build writes the latter, so each signature lists it. The JDK compares those that are listed.
      */
     private static void checkOtherSections(JarFile file, Set<String> names, Set<String> signed)
-            throws RefusedJarException, IOException {
+            throws RefusedChangeException, IOException {
         Map<String, Attributes> others = new TreeMap<>(file.getManifest().getEntries());
         others.keySet().removeAll(signed);
         for (Map.Entry<String, Attributes> section : others.entrySet()) {
@@ -164,8 +165,8 @@ final class SignatureCheck implements JarCheck {
         }
     }
 
-    private static RefusedJarException changed(String reason) {
-        return new RefusedJarException(reason, "deploy the jar as it was signed, or build and sign it again");
+    private static RefusedChangeException changed(String reason) {
+        return new RefusedChangeException(reason, "deploy the jar as it was signed, or build and sign it again");
     }
 
     /** Java reads the names of the manifest and of signatures in any letter case. */

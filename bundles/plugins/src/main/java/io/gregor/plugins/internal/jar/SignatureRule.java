@@ -71,7 +71,7 @@ public record SignatureRule(JarCheck check, String fault) {
     private static SignatureRule faulty(String fault) {
         return new SignatureRule(
                 jar -> {
-                    throw new RefusedJarException(fault, "correct the setting and restart the node");
+                    throw new RefusedChangeException(fault, "correct the setting and restart the node");
                 },
                 fault);
     }

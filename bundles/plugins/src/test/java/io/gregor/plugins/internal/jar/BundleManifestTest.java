@@ -17,7 +17,7 @@ class BundleManifestTest {
     }
 
     @Test
-    void nameIsReadWithoutDirectives() throws RefusedJarException {
+    void nameIsReadWithoutDirectives() throws RefusedChangeException {
         bundle("io.example.a; singleton:=true", "1.2.3.x");
 
         BundleManifest manifest = BundleManifest.of(attributes);
@@ -27,7 +27,7 @@ class BundleManifestTest {
     }
 
     @Test
-    void exportsAreReadAsNames() throws RefusedJarException {
+    void exportsAreReadAsNames() throws RefusedChangeException {
         bundle("a", "1");
         attributes.putValue("Export-Package", "x.y;z;version=\"[1,2)\";uses:=\"p,q\",r.s;mandatory:=\"a,b\"");
 
@@ -37,7 +37,7 @@ class BundleManifestTest {
     @Test
     void plainJarIsNoBundle() {
         assertThatThrownBy(() -> BundleManifest.of(attributes))
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.line())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.line())
                         .contains("not an OSGi bundle", "bnd-maven-plugin"));
     }
 

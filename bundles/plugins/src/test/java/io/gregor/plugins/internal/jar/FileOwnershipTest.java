@@ -43,7 +43,7 @@ class FileOwnershipTest {
         mode(jar, mode);
 
         assertThatThrownBy(() -> ownership.check(jar))
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.line())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.line())
                         .contains("path=" + jar, "mode=" + mode, "chmod go-w " + jar));
     }
 
@@ -52,7 +52,7 @@ class FileOwnershipTest {
         FileOwnership stranger = new FileOwnership("somebody");
 
         assertThatThrownBy(() -> stranger.check(jar))
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.line())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.line())
                         .contains("copy it as somebody")
                         .doesNotContain("chown"));
     }
@@ -80,7 +80,7 @@ class FileOwnershipTest {
     }
 
     private static String refusal(FileOwnership of, Path path) {
-        return catchThrowableOfType(RefusedJarException.class, () -> of.check(path))
+        return catchThrowableOfType(RefusedChangeException.class, () -> of.check(path))
                 .line();
     }
 

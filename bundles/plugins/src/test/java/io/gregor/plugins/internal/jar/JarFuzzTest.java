@@ -43,7 +43,7 @@ class JarFuzzTest {
     @Test
     void aManifestIsRefusedOrNamesABundle() {
         Fuzzer.ofText(MANIFEST)
-                .refusing(RefusedJarException.class, IOException.class)
+                .refusing(RefusedChangeException.class, IOException.class)
                 .allocating(65_536, 1024)
                 .check(JarFuzzTest::manifest, (input, manifest) -> {
                     assertThat(manifest.symbolicName()).isNotEmpty().doesNotContain(";");
@@ -56,12 +56,12 @@ class JarFuzzTest {
         BundleManifest original = manifest(MANIFEST.getBytes(UTF_8));
 
         Fuzzer.of(List.of(jar()))
-                .refusing(RefusedJarException.class, IOException.class)
+                .refusing(RefusedChangeException.class, IOException.class)
                 .allocating(2 << 20, 256)
                 .check(this::read, (input, manifest) -> assertThat(manifest).isEqualTo(original));
     }
 
-    private BundleManifest read(byte[] input) throws IOException, RefusedJarException {
+    private BundleManifest read(byte[] input) throws IOException, RefusedChangeException {
         Path jar = Files.write(folder.resolve("plugin.jar"), input);
         try {
             if (!JarCompleteness.isComplete(jar)) {
@@ -73,7 +73,7 @@ class JarFuzzTest {
         }
     }
 
-    private static BundleManifest manifest(byte[] text) throws IOException, RefusedJarException {
+    private static BundleManifest manifest(byte[] text) throws IOException, RefusedChangeException {
         return BundleManifest.of(new Manifest(new ByteArrayInputStream(text)).getMainAttributes());
     }
 

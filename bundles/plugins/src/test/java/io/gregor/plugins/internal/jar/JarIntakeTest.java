@@ -69,7 +69,7 @@ class JarIntakeTest {
         Files.setPosixFilePermissions(libs, PosixFilePermissions.fromString("rwxrwxrwx"));
 
         assertThatThrownBy(() -> intake.take(deploy.resolve("rules")))
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.advice())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.advice())
                         .isEqualTo("chmod go-w " + libs));
         assertThat(intake.permissions(deploy.resolve("rules"))).isNotEqualTo(before);
     }
@@ -106,7 +106,7 @@ class JarIntakeTest {
         }
         intake.add(jar -> {
             if (!jar.endsWith("a.jar")) {
-                throw new RefusedJarException("it is not signed", "sign it");
+                throw new RefusedChangeException("it is not signed", "sign it");
             }
         });
 
@@ -120,7 +120,7 @@ class JarIntakeTest {
         Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-rw-rw-"));
 
         assertThatThrownBy(() -> intake.take(deploy.resolve("rules")))
-                .isInstanceOfSatisfying(RefusedJarException.class, why -> assertThat(why.advice())
+                .isInstanceOfSatisfying(RefusedChangeException.class, why -> assertThat(why.advice())
                         .isEqualTo("chmod go-w " + settings));
     }
 

@@ -13,7 +13,7 @@ class ManifestGrowthTest {
     void aHeader(String name) {
         Growth.in(RUN)
                 .repeating(";", "a;b=\"c\",")
-                .refusing(RefusedJarException.class)
+                .refusing(RefusedChangeException.class)
                 .check(value -> {
                     Attributes headers = new Attributes();
                     headers.putValue("Bundle-ManifestVersion", "2");

@@ -38,7 +38,7 @@ class PlainManifestFuzzTest {
     void aFileNameIsRefusedOrSurvivesTheBundleMadeForIt() throws IOException {
         List<Path> jars = List.of(jar(new byte[0]));
 
-        names.refusing(RefusedJarException.class)
+        names.refusing(RefusedChangeException.class)
                 .check(
                         input -> PlainManifest.of(file(input, ".jar"), jars),
                         (input, plain) -> assertSurvivesItsBundle(plain));
@@ -48,7 +48,7 @@ class PlainManifestFuzzTest {
     void filesThatDifferInTheirVersionAreOnePlugin() throws IOException {
         List<Path> jars = List.of(jar(new byte[0]));
 
-        names.refusing(RefusedJarException.class)
+        names.refusing(RefusedChangeException.class)
                 .check(input -> PlainManifest.of(file(input, "a-1.2.jar"), jars), (input, older) -> {
                     BundleManifest newer = PlainManifest.of(file(input, "a-1.3"), jars);
                     assertThat(newer.symbolicName()).isEqualTo(older.symbolicName());
@@ -67,7 +67,7 @@ class PlainManifestFuzzTest {
                         (input, plain) -> assertSurvivesItsBundle(plain));
     }
 
-    private static void assertSurvivesItsBundle(BundleManifest plain) throws IOException, RefusedJarException {
+    private static void assertSurvivesItsBundle(BundleManifest plain) throws IOException, RefusedChangeException {
         byte[] bundle =
                 PlainManifest.bundle(plain.symbolicName(), plain.version().toString());
         try (JarInputStream jar = new JarInputStream(new ByteArrayInputStream(bundle))) {

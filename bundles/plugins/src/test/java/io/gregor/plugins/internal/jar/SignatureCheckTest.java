@@ -177,7 +177,7 @@ class SignatureCheckTest {
 
     private void assertRefused(Path jar, String reason) {
         assertThatThrownBy(() -> check.check(jar))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageStartingWith(reason);
     }
 

@@ -118,9 +118,9 @@ class SignatureRuleTest {
         Path jar = jar();
 
         assertThatThrownBy(() -> trusting().check().check(jar))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessage("it is not signed: entry=a/B.class")
-                .extracting(refused -> ((RefusedJarException) refused).advice())
+                .extracting(refused -> ((RefusedChangeException) refused).advice())
                 .asString()
                 .contains("jarsigner", "gregor.plugin.truststore.location=" + keys.resolve("trust.p12"));
     }
@@ -130,7 +130,7 @@ class SignatureRuleTest {
         Path jar = signed(jar(), "other.p12");
 
         assertThatThrownBy(() -> trusting().check().check(jar))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageStartingWith("it is signed with a certificate that gregor.plugin.truststore.location=");
     }
 
@@ -140,7 +140,7 @@ class SignatureRuleTest {
         write(jar, "a/C.class", "more");
 
         assertThatThrownBy(() -> trusting().check().check(jar))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessage("it is not signed: entry=a/C.class");
     }
 
@@ -150,7 +150,7 @@ class SignatureRuleTest {
         write(jar, "a/B.class", "changed");
 
         assertThatThrownBy(() -> trusting().check().check(jar))
-                .isInstanceOf(RefusedJarException.class)
+                .isInstanceOf(RefusedChangeException.class)
                 .hasMessageStartingWith("its signature does not match its content: ");
     }
 
@@ -160,7 +160,7 @@ class SignatureRuleTest {
         String manifest = read(jar, "META-INF/MANIFEST.MF");
         write(jar, "META-INF/MANIFEST.MF", manifest.replace("plain", "other"));
 
-        assertThatThrownBy(() -> trusting().check().check(jar)).isInstanceOf(RefusedJarException.class);
+        assertThatThrownBy(() -> trusting().check().check(jar)).isInstanceOf(RefusedChangeException.class);
     }
 
     @Test
@@ -169,7 +169,7 @@ class SignatureRuleTest {
 
         assertThat(rule.fault())
                 .startsWith("gregor.plugin.truststore.location=/nowhere/x.p12 cannot be used as a store");
-        assertThatThrownBy(() -> rule.check().check(jar())).isInstanceOf(RefusedJarException.class);
+        assertThatThrownBy(() -> rule.check().check(jar())).isInstanceOf(RefusedChangeException.class);
     }
 
     @Test

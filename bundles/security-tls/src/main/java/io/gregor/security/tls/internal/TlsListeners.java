@@ -141,16 +141,16 @@ public final class TlsListeners {
                     "new certificates of a listener: listener={} {}",
                     layer.listener(),
                     layer.stores().summary());
-            note(layer, who, source, before, "applied");
+            note(layer, who, source, before, Journal.State.APPLIED, "applied");
         } catch (ConfigException e) {
-            note(layer, who, source, before, "refused: " + e.getMessage());
+            note(layer, who, source, before, Journal.State.REFUSED, "refused: " + e.getMessage());
             throw e;
         } finally {
             show();
         }
     }
 
-    private void note(TlsLayer layer, String who, String source, String before, String result) {
+    private void note(TlsLayer layer, String who, String source, String before, Journal.State state, String result) {
         Journal now = journal.get();
         if (now != null) {
             String subject = "certificates " + layer.listener();
@@ -159,6 +159,7 @@ public final class TlsListeners {
                     source,
                     Map.of(subject, before),
                     Map.of(subject, layer.stores().summary()),
+                    state,
                     result);
         }
     }

@@ -40,7 +40,13 @@ class TlsListenersTest implements Journal {
     };
 
     @Override
-    public void add(String who, String source, Map<String, String> before, Map<String, String> after, String result) {
+    public void add(
+            String who,
+            String source,
+            Map<String, String> before,
+            Map<String, String> after,
+            State state,
+            String result) {
         journal.add(who + " " + source + " " + after.keySet() + " " + result);
     }
 

@@ -54,7 +54,7 @@ public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
     private static boolean isOpen(JournalEntry entry) {
         String result = entry.result();
         return entry.isOfSettings()
-                && result.startsWith("applied")
+                && entry.isApplied()
                 && !result.contains("takes back")
                 && !result.contains("taken back by");
     }

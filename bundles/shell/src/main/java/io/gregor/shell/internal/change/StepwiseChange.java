@@ -48,13 +48,14 @@ public record StepwiseChange(LiveConfig live, ChangeProgress progress) {
             if (made.isEmpty()) {
                 throw stopped;
             }
-            journal.add(whole.who(), whole.source(), before, stored(whole), StepGroup.result(made));
+            journal.add(
+                    whole.who(), whole.source(), before, stored(whole), Journal.State.APPLIED, StepGroup.result(made));
             throw new IllegalArgumentException(
                     "the steps " + plan.text() + " have stopped at " + stored(whole) + ", change:undo " + made.get(0)
                             + " goes back to the start; the next step: " + stopped.getMessage(),
                     stopped);
         }
-        journal.add(whole.who(), whole.source(), before, stored(whole), StepGroup.result(made));
+        journal.add(whole.who(), whole.source(), before, stored(whole), Journal.State.APPLIED, StepGroup.result(made));
         long number = awaitEntry(made.get(0));
         return ChangeProgress.result(preview, number, false, "change " + number + " applied in steps: " + plan.text());
     }

@@ -54,7 +54,7 @@ final class ClusterChange {
         Map<Map<String, Optional<String>>, List<ClusterChange>> byEffect = new HashMap<>();
         for (Sighting sighting : all) {
             JournalEntry entry = sighting.entry();
-            boolean isShared = entry.scope() == Scope.CLUSTER && entry.result().startsWith("applied");
+            boolean isShared = entry.scope() == Scope.CLUSTER && entry.isApplied();
             List<ClusterChange> alike =
                     isShared ? byEffect.computeIfAbsent(effect(entry), first -> new ArrayList<>()) : new ArrayList<>();
             alike.removeIf(

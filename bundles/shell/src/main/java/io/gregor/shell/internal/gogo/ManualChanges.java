@@ -61,6 +61,7 @@ public final class ManualChanges implements SynchronousBundleListener {
                     job == null ? "node" : "shell",
                     entry(bundle, before),
                     entry(bundle, after),
+                    Journal.State.APPLIED,
                     "applied: bundle " + bundle.getBundleId() + " " + what);
         }
     }
