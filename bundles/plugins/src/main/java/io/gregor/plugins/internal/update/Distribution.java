@@ -69,8 +69,8 @@ record Distribution(Path directory, Version version) {
         return parts;
     }
 
-    private static String partName(Path file, Path path) throws RefusedChangeException, IOException {
-        if (!path.startsWith("bundles") || !name(file).endsWith(".jar")) {
+    private String partName(Path file, Path path) throws RefusedChangeException, IOException {
+        if (!isBundle(file)) {
             return JAR_VERSION.matcher(path.toString()).replaceFirst(".jar");
         }
         try {
@@ -79,6 +79,10 @@ record Distribution(Path directory, Version version) {
             throw new RefusedChangeException(
                     "file=" + path + " is damaged: " + damaged.getMessage(), "get and unpack the release again");
         }
+    }
+
+    boolean isBundle(Path file) {
+        return file.startsWith(directory.resolve("bundles")) && name(file).endsWith(".jar");
     }
 
     /** The folder of one of its files, which for a bundle is the start level. */

@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.change.Journal.State;
+import io.gregor.internal.change.Journal;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.PluginsState.Releases;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
@@ -49,12 +50,13 @@ public final class Updater implements Updates {
      * @throws RefusedChangeException if the node does not run from a complete distribution
      */
     public Updater(
-            BundleContext context,
+            Handover handover,
             Deployment deployment,
             Trials trials,
             DeployerQueue deployer,
             BooleanSupplier isNodeReady)
             throws RefusedChangeException, IOException {
+        BundleContext context = handover.lasting();
         this.framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
         this.deployment = deployment;
         this.trials = trials;
@@ -69,8 +71,7 @@ public final class Updater implements Updates {
                 Path.of(distribution),
                 Path.of(installed == null ? distribution : installed),
                 releases.known());
-        bundles = new BundleUpdate(context, deployment, progress::set);
-
+        bundles = new BundleUpdate(handover, deployment, progress::set);
         deployer.submit(store::tidy, () -> {});
     }
 
@@ -106,7 +107,7 @@ public final class Updater implements Updates {
     }
 
     private Run queue(String subject, Order order, Target target) {
-        Run run = new Run(new CompletableFuture<>(), new CompletableFuture<>());
+        Run run = new Run(new CompletableFuture<>(), new CompletableFuture<>(), new CompletableFuture<>());
         deployer.submit(
                 () -> {
                     Outcome outcome =
@@ -115,7 +116,6 @@ public final class Updater implements Updates {
                         outcome = attempt(subject, order, target, run);
                     } finally {
                         store.tidy();
-
                         progress.set("");
                         end(run, outcome);
                     }
@@ -129,6 +129,7 @@ public final class Updater implements Updates {
     }
 
     private static void end(Run run, Outcome outcome) {
+        run.version().complete("");
         run.changes().complete(List.of());
         run.outcome().complete(outcome);
     }
@@ -148,6 +149,7 @@ public final class Updater implements Updates {
         long beganMs = deployment.parts().time().hiResClockMs();
         progress.set("comparing " + running.version() + " with " + next.version());
         UpdatePlan plan = UpdatePlan.between(running, next);
+        run.version().complete(next.version().toString());
         run.changes().complete(plan.changes());
         requirePossible(plan, next.isNewerThan(running));
         if (next.isNewerThan(running)) {
@@ -156,11 +158,11 @@ public final class Updater implements Updates {
         if (order.isDryRun()) {
             return new Outcome(true, "dry run: " + next.version() + " can be taken over, nothing was changed");
         }
-        bundles.run(plan, order.watch(), () -> store.commit(next));
+        bundles.run(plan, order, () -> store.commit(next));
         String counts = "bundles=" + plan.changes().size() + " tookMs="
                 + (deployment.parts().time().hiResClockMs() - beganMs);
         LOGGER.info("release taken over: version={} instead={} {}", next.version(), running.version(), counts);
-        note(order, running, next, State.APPLIED, "applied: " + counts);
+        note(order, running, next, Journal.State.APPLIED, "applied: " + counts);
         return new Outcome(
                 true, "the node runs " + next.version() + " instead of " + running.version() + ": " + counts);
     }
@@ -200,12 +202,12 @@ public final class Updater implements Updates {
         Distribution running = store.running();
         if (!order.isDryRun()) {
             LOGGER.warn("update refused: {}; {}", reason, advice);
-            note(order, running, running, State.REFUSED, "refused: " + reason);
+            note(order, running, running, Journal.State.REFUSED, "refused: " + reason);
         }
         return new Outcome(false, "the node stays with " + running.version() + ": " + reason + "; " + advice);
     }
 
-    private void note(Order order, Distribution before, Distribution after, State state, String result) {
+    private void note(Order order, Distribution before, Distribution after, Journal.State state, String result) {
         deployment
                 .parts()
                 .report()
