@@ -9,12 +9,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>internal-api</artifactId>
-  <description>The service interfaces between our own bundles, and small classes that they share; a patch release leaves them as they are.</description>
+  <description>The service interfaces between our own bundles, and the objects that outlive them; a patch release leaves them as they are.</description>
 
   <properties>
     <!-- Of all packages. Raise its first number with each minor or major release, never with a patch release.
          bnd checks nothing below 1.0.0, so the bundle's own version would not do. -->
-    <internal.packages.version>2.0.0</internal.packages.version>
+    <internal.packages.version>3.0.0</internal.packages.version>
   </properties>
 
   <dependencies>

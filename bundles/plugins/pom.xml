@@ -25,6 +25,10 @@
       <artifactId>internal-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>shared</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>osgi.core</artifactId>
     </dependency>

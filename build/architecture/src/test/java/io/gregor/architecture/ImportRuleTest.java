@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,10 +24,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A bundle imports engine, api, internal-api, libraries and itself; never another bundle of ours. */
+/** A bundle imports engine, api, internal-api, its copy of shared, libraries and itself; never another bundle of ours. */
 class ImportRuleTest {
     private static final String API = "io.gregor.api..";
     private static final String INTERNAL_API = "io.gregor.internal..";
+    private static final String RESIDENT = "io.gregor.internal.resident.";
+    private static final String ENGINE = "io.gregor.engine..";
+    private static final String SHARED = "io.gregor.shared..";
+
+    /** Who imports a resident package besides, or instead of, the bundle of its name. */
+    private static final Map<String, List<String>> FURTHER_OWNERS = Map.of(
+            "coordinator", List.of("io.gregor.groups..", RESIDENT + "groups..", "io.gregor.transactions.."),
+            "plugins", List.of("io.gregor.internal.context.."));
+
     private static final List<String> API_BUNDLES = List.of("api", "internal-api");
     private static final Path BUNDLES = Path.of("..", "..", "bundles");
     private static JavaClasses product;
@@ -65,8 +75,8 @@ class ImportRuleTest {
                 .that()
                 .resideInAPackage(own)
                 .should()
-                .dependOnClassesThat(
-                        resideInAPackage("io.gregor..").and(resideOutsideOfPackages(own, API, INTERNAL_API)))
+                .dependOnClassesThat(resideInAPackage("io.gregor..")
+                        .and(resideOutsideOfPackages(own, API, INTERNAL_API, ENGINE, SHARED)))
                 .check(product);
     }
 
@@ -91,7 +101,7 @@ class ImportRuleTest {
                 .that()
                 .resideInAPackage(packageOf(bundle) + "..")
                 .should()
-                .dependOnClassesThat(resideInAPackage(INTERNAL_API))
+                .dependOnClassesThat(resideInAnyPackage(INTERNAL_API, ENGINE, SHARED))
                 .check(product);
     }
 
@@ -111,8 +121,52 @@ class ImportRuleTest {
                 .that()
                 .resideInAPackage(INTERNAL_API)
                 .should()
-                .dependOnClassesThat(resideInAPackage("io.gregor..").and(resideOutsideOfPackages(API, INTERNAL_API)))
+                .dependOnClassesThat(
+                        resideInAPackage("io.gregor..").and(resideOutsideOfPackages(API, INTERNAL_API, ENGINE)))
                 .check(product);
+    }
+
+    /** Each bundle has its own copy of a helper, so its type means nothing to another bundle, or to a successor. */
+    @Test
+    void noSeamOrResidentMentionsASharedHelper() {
+        assertThat(product.that(resideInAPackage(SHARED))).isNotEmpty();
+        noClasses()
+                .that()
+                .resideInAnyPackage(API, INTERNAL_API)
+                .should()
+                .dependOnClassesThat(resideInAPackage(SHARED))
+                .check(product);
+    }
+
+    static List<String> residents() throws IOException {
+        Path sources = BUNDLES.resolve("internal-api/src/main/java").resolve(RESIDENT.replace('.', '/'));
+        try (Stream<Path> folders = Files.list(sources)) {
+            return folders.map(folder -> folder.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("residents")
+    void onlyItsOwnersImportAResidentPackage(String name) {
+        String resident = RESIDENT + name + "..";
+        List<String> owners = new ArrayList<>(List.of(resident, packageOf(name) + ".."));
+        owners.addAll(FURTHER_OWNERS.getOrDefault(name, List.of()));
+
+        assertThat(product.that(resideInAPackage(resident))).isNotEmpty();
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(owners.toArray(String[]::new))
+                .should()
+                .dependOnClassesThat(resideInAPackage(resident))
+                .check(product);
+    }
+
+    /** bnd copies whole packages, and those that they use. */
+    @Test
+    void packagesOfSharedHaveNoCycle() {
+        slices().matching("io.gregor.shared.(*)").should().beFreeOfCycles().check(product);
     }
 
     /** The engine has the types of {@code kafka.metrics.reporters} in Java. */

@@ -1,9 +1,9 @@
 package io.gregor.testing;
 
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.keys.GregorConfigs;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

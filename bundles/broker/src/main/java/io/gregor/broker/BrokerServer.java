@@ -15,7 +15,6 @@ import io.gregor.internal.broker.StreamsTopicCreation;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.PublisherInstallation;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
@@ -23,13 +22,14 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
-import io.gregor.internal.node.ServiceRegistrations;
-import io.gregor.internal.registration.Reregistration;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.internal.transport.ListenerRegistrar;
 import io.gregor.internal.transport.ListenersPrepared;
+import io.gregor.shared.metadata.PublisherInstallation;
+import io.gregor.shared.registration.Reregistration;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +75,7 @@ public final class BrokerServer {
 
     private static final long REMOVAL_TIMEOUT_MS = 10_000;
 
+    private final Handover handover;
     private final NodeFaults faults;
     private final Registration registration;
     private final NodeToControllerChannelManager channel;
@@ -97,6 +98,7 @@ public final class BrokerServer {
     @Activate
     public BrokerServer(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference Metrics metrics,
@@ -108,6 +110,7 @@ public final class BrokerServer {
             @Reference Replicas replicas,
             @Reference GroupCoordinator groups,
             @Reference TransactionCoordinator transactions) {
+        this.handover = handover;
         this.faults = faults;
         this.registration = registration;
         int nodeId = config.nodeId();
@@ -165,7 +168,7 @@ public final class BrokerServer {
             services.add(ControlledShutdown.class, registration::controlledShutdown);
             services.add(RoleReady.class, new RoleReady() {});
         } catch (Throwable fault) {
-            if (!isStopping && !Handover.NODE.refuses("broker could not start: " + fault)) {
+            if (!isStopping && !faults.refusesUpdate("broker could not start: " + fault)) {
                 faults.fatal("broker").handleFault("broker could not start", fault);
             }
         }
@@ -186,7 +189,7 @@ public final class BrokerServer {
     void stop() {
         isStopping = true;
         starter.interrupt();
-        if (!Handover.NODE.isNodeRunning()) {
+        if (!handover.isNodeRunning()) {
             registration.leave();
         }
         services.close();

@@ -2,27 +2,27 @@ package io.gregor.broker;
 
 import io.gregor.broker.internal.BrokerRegistrationRewriter;
 import io.gregor.broker.internal.RegistrationRefusals;
+import io.gregor.engine.network.RegistrationChannel;
 import io.gregor.internal.broker.BrokerRegistered;
-import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.RegistrationState;
-import io.gregor.internal.handover.RegistrationState.Calls;
 import io.gregor.internal.handover.Relay;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.registration.AdvertisedListeners;
-import io.gregor.internal.registration.RegistrationChannel;
+import io.gregor.internal.resident.broker.RegistrationState;
+import io.gregor.internal.resident.broker.RegistrationState.Calls;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.transport.BoundListeners;
+import io.gregor.shared.metadata.GregorNodes;
+import io.gregor.shared.registration.AdvertisedListeners;
+import io.gregor.shared.services.DeferredRegistration;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class Registration {
 
     private final NodeIdentity identity;
     private final NodeFaults faults;
-    private final Slot<RegistrationState> slot = Handover.NODE.slot(RegistrationState.class);
+    private final Slot<RegistrationState> slot;
     private final Calls calls;
     private final AbstractKafkaConfig values;
     private final BrokerLifecycleManager lifecycle;
@@ -120,6 +120,7 @@ public final class Registration {
     @Activate
     public Registration(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
@@ -128,6 +129,7 @@ public final class Registration {
             @Reference(target = "(view=applied)") KRaftMetadataCache applied,
             @Reference LogDirectories directories)
             throws InterruptedException {
+        this.slot = handover.slot(RegistrationState.class);
         this.identity = identity;
         this.faults = faults;
         this.values = config.values();

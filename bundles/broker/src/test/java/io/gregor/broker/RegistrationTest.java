@@ -10,6 +10,7 @@ import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.Handovers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,7 @@ class RegistrationTest {
                     markerType.complete(arguments[0]);
                     return null;
                 }),
+                Handovers.ofStoppingNode(),
                 FakeNodeConfig.of(Map.of(
                         "broker.heartbeat.interval.ms", "" + heartbeatMs, "broker.session.timeout.ms", "" + sessionMs)),
                 FakeNodeConfig.IDENTITY,

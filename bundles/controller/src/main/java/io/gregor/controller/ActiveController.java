@@ -5,6 +5,7 @@ import io.gregor.controller.internal.ControllerDependencies;
 import io.gregor.controller.internal.ControllerReadiness;
 import io.gregor.controller.internal.RunningController;
 import io.gregor.internal.handover.Handover;
+import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.MetadataHealth;
@@ -14,8 +15,9 @@ import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.internal.resident.controller.ControllerState;
 import io.gregor.internal.transport.BoundListeners;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.List;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
@@ -61,6 +63,7 @@ public final class ActiveController {
     private final NodeFaults faults;
     private final QuorumMember quorum;
     private final ControllerDependencies dependencies;
+    private final Slot<ControllerState> slot;
     private final Thread starter;
     private final ServiceRegistrations services;
     private final ControllerReadiness readiness;
@@ -71,6 +74,7 @@ public final class ActiveController {
     @Activate
     public ActiveController(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
@@ -85,6 +89,7 @@ public final class ActiveController {
         this.context = context;
         this.faults = faults;
         this.quorum = quorum;
+        slot = handover.slot(ControllerState.class);
         dependencies = new ControllerDependencies(
                 config,
                 identity,
@@ -160,7 +165,7 @@ public final class ActiveController {
 
     private void start() {
         try {
-            RunningController started = new RunningController(context, dependencies, advertised);
+            RunningController started = new RunningController(context, slot, dependencies, advertised);
             running = started;
             started.bound(advertised);
             started.start();
@@ -169,7 +174,7 @@ public final class ActiveController {
             LOGGER.debug("controller could not start", e);
             faults.refuseStart(e.getMessage() == null ? e.toString() : e.getMessage());
         } catch (Throwable e) {
-            if (!Handover.NODE.refuses("controller could not start: " + e)) {
+            if (!faults.refusesUpdate("controller could not start: " + e)) {
                 dependencies.health().fatalController().handleFault("controller could not start", e);
             }
         }

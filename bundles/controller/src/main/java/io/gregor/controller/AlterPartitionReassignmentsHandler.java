@@ -4,7 +4,7 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.AlterPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.AlterPartitionReassignmentsResponse;

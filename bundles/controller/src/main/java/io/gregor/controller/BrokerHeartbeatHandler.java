@@ -5,7 +5,7 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.requests.AbstractResponse;

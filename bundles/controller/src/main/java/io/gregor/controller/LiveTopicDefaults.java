@@ -5,7 +5,7 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.storage.TopicDefaultKeys;
+import io.gregor.shared.keys.TopicDefaultKeys;
 import java.util.Map;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.osgi.service.component.annotations.Activate;

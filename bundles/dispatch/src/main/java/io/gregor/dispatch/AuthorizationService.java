@@ -1,15 +1,14 @@
 package io.gregor.dispatch;
 
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.handover.AuthorizationRelay;
-import io.gregor.internal.handover.AuthorizationState;
 import io.gregor.internal.handover.Handover;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.internal.resident.dispatch.AuthorizationRelay;
+import io.gregor.internal.resident.dispatch.AuthorizationState;
 import java.util.Map;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -28,29 +27,30 @@ import org.osgi.service.component.annotations.Reference;
 public final class AuthorizationService {
     private final Slot<AuthorizationState> slot;
     private final AuthorizationState state;
+    private final LastingServices lasting;
 
     /** Uses the node's authorizers. */
     @Activate
     public AuthorizationService(
-            BundleContext context, Map<String, Object> properties, @Reference AuthorizerServices authorizers) {
+            Map<String, Object> properties, @Reference Handover handover, @Reference AuthorizerServices authorizers) {
         Role role = Role.of(String.valueOf(properties.get(Role.PROPERTY)));
         Authorization own = new RoleAuthorization(authorizers::current);
-        slot = Handover.NODE.slot(AuthorizationState.class, role);
-        state = slot.left().orElseGet(() -> register(Handover.NODE.lasting(context), role, own));
+        slot = handover.slot(AuthorizationState.class, role);
+        lasting = handover.services("authorization/" + role.property());
+        state = slot.left().orElseGet(() -> register(lasting, role, own));
         // Only then does the new one know which authorizers are in service.
-        Handover.NODE.overlap().atSwitch(() -> state.authorization().to(own));
+        handover.overlap().atSwitch(() -> state.authorization().to(own));
         slot.taken();
     }
 
-    private static AuthorizationState register(BundleContext context, Role role, Authorization first) {
-        AuthorizationState made =
-                new AuthorizationState(new AuthorizationRelay(first), new ServiceRegistrations(context, role));
-        made.services().add(Authorization.class, made.authorization());
-        return made;
+    private static AuthorizationState register(LastingServices lasting, Role role, Authorization first) {
+        AuthorizationRelay relay = new AuthorizationRelay(first);
+        lasting.register(Authorization.class, relay, Map.of(Role.PROPERTY, role.property()));
+        return new AuthorizationState(relay);
     }
 
     @Deactivate
     void stop() {
-        slot.leave(state, state.services()::close);
+        slot.leave(state, lasting::close);
     }
 }

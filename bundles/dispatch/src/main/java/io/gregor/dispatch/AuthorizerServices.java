@@ -2,6 +2,7 @@ package io.gregor.dispatch;
 
 import io.gregor.dispatch.internal.authorization.ActiveAuthorizer;
 import io.gregor.dispatch.internal.authorization.Authorizers;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
@@ -37,6 +38,7 @@ public final class AuthorizerServices {
     @Activate
     public AuthorizerServices(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
@@ -44,7 +46,7 @@ public final class AuthorizerServices {
         this.context = context;
         Bundle system = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
         this.authorizers =
-                Authorizers.of(config, identity, faults, metrics, () -> system.getState() == Bundle.STOPPING);
+                Authorizers.of(handover, config, identity, faults, metrics, () -> system.getState() == Bundle.STOPPING);
         context.addBundleListener(uninstalled);
         authorizers.inherit(bundleId -> context.getBundle(bundleId) != null);
     }

@@ -19,11 +19,11 @@ import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.transport.ConnectionControl;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +53,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
         immediate = true,
         service = {})
 public final class RoleDispatch implements SynchronousBundleListener {
+    private final Handover handover;
     private final BundleContext context;
     private final RoleParts parts;
     private final ServiceRegistrations services;
@@ -65,15 +66,17 @@ public final class RoleDispatch implements SynchronousBundleListener {
     public RoleDispatch(
             BundleContext bundles,
             Map<String, Object> properties,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference AllHandlerThreads handlers,
             @Reference AuthorizerServices authorizers) {
+        this.handover = handover;
         this.services = new ServiceRegistrations(bundles);
         this.context = bundles;
         Bundle system = bundles.getBundle(Constants.SYSTEM_BUNDLE_ID);
         Role role = Role.of(String.valueOf(properties.get(Role.PROPERTY)));
-        BundleContext lasting = Handover.NODE.lasting(bundles);
+        BundleContext lasting = handover.lasting();
         parts = RoleParts.of(
                 new RoleContext(role, config, handlers.threads()),
                 new ServiceObjects(new ServiceSource(lasting), new FilterSource(lasting)),
@@ -110,7 +113,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
     /** Unregisters the services, then stops the handler threads after their current requests. */
     @Deactivate
     void deactivate() {
-        overlap = Handover.NODE.overlap();
+        overlap = handover.overlap();
         if (overlap != Overlap.NONE) {
             // Its handler needs these services. So does that of Envelope, whose requests are held.
             parts.registry().activate(ApiKeys.API_VERSIONS);
@@ -119,7 +122,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
         context.removeBundleListener(this);
         parts.removeBeans();
         overlap.atEnd(() -> {
-            parts.close();
+            parts.close(handover::isNodeRunning);
             parts.registry().suspend();
         });
     }

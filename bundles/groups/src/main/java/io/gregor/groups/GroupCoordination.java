@@ -1,5 +1,7 @@
 package io.gregor.groups;
 
+import io.gregor.engine.coordinator.CoordinatorKind;
+import io.gregor.engine.coordinator.CoordinatorLedger;
 import io.gregor.groups.internal.Coordinators;
 import io.gregor.groups.internal.GroupAdmission;
 import io.gregor.groups.internal.GroupCoordinatorAdapter;
@@ -7,28 +9,26 @@ import io.gregor.groups.internal.LiveAuthorizer;
 import io.gregor.groups.internal.PartitionMetadataClients;
 import io.gregor.groups.internal.PendingCalls;
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.handover.GroupCoordinatorState;
-import io.gregor.internal.handover.GroupCoordinatorState.Parts;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Relay;
-import io.gregor.internal.handover.RunningCoordinator;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.BrokerClients;
-import io.gregor.internal.metadata.CoordinatorSubscriber;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.room.CoordinatorKind;
-import io.gregor.internal.room.CoordinatorLedger;
-import io.gregor.internal.room.CoordinatorRoom;
-import io.gregor.internal.room.HeapShares;
+import io.gregor.internal.resident.groups.GroupCoordinatorState;
+import io.gregor.internal.resident.groups.GroupCoordinatorState.Parts;
+import io.gregor.internal.resident.groups.RunningCoordinator;
 import io.gregor.internal.transactions.TransactionVerification;
+import io.gregor.shared.coordinator.CoordinatorRoom;
+import io.gregor.shared.coordinator.CoordinatorSubscriber;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metrics.Metrics;
@@ -64,7 +64,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class GroupCoordination {
     private static final String PART = "group coordinator";
 
-    private final Slot<GroupCoordinatorState> slot = Handover.NODE.slot(GroupCoordinatorState.class);
+    private final Handover handover;
+    private final Slot<GroupCoordinatorState> slot;
     private final RunningCoordinator<GroupCoordinatorService> running;
     private final GroupConfigManager configs;
     private final Parts parts;
@@ -81,6 +82,7 @@ public final class GroupCoordination {
     @Activate
     public GroupCoordination(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference Metrics metrics,
@@ -93,6 +95,8 @@ public final class GroupCoordination {
             @Reference(target = "(role=broker)") Persister persister,
             @Reference(target = "(role=broker)") Timer timer,
             @Reference(target = "(role=broker)") Authorization authorization) {
+        this.handover = handover;
+        this.slot = handover.slot(GroupCoordinatorState.class);
         Optional<GroupCoordinatorState> left = slot.left();
         Optional<Parts> before = left.map(GroupCoordinatorState::parts);
         GroupCoordinatorConfig live = config.assignors().with(settings.values());
@@ -146,6 +150,7 @@ public final class GroupCoordination {
         configsRegistration.close();
         subscription.close();
         Coordinators.leave(
+                handover,
                 slot,
                 subscription.applied().map(image -> new GroupCoordinatorState(running, configs, parts, ledger, image)),
                 running.writer(),

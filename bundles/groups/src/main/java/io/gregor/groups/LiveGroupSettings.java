@@ -1,15 +1,15 @@
 package io.gregor.groups;
 
+import io.gregor.engine.coordinator.Assignors;
+import io.gregor.engine.coordinator.LiveValues;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.config.LiveValues;
-import io.gregor.internal.handover.GroupSettingsState;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
-import io.gregor.internal.node.Assignors;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.resident.groups.GroupSettingsState;
 import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
@@ -33,15 +33,17 @@ import org.osgi.service.component.annotations.Reference;
         service = {NodeReconfigurable.class, LiveGroupSettings.class},
         property = "role=broker")
 public final class LiveGroupSettings implements NodeReconfigurable {
-    private final Slot<GroupSettingsState> slot = Handover.NODE.slot(GroupSettingsState.class);
-    private final Optional<GroupSettingsState> left = slot.left();
+    private final Slot<GroupSettingsState> slot;
+    private final Optional<GroupSettingsState> left;
     private final LiveValues values;
     private final Assignors assignors;
     private volatile NodeConfig current;
 
     /** Starts with the node's startup configuration. */
     @Activate
-    public LiveGroupSettings(@Reference NodeConfig start) {
+    public LiveGroupSettings(@Reference Handover handover, @Reference NodeConfig start) {
+        this.slot = handover.slot(GroupSettingsState.class);
+        left = slot.left();
         values = left.map(GroupSettingsState::values).orElseGet(() -> new LiveValues(start.values()));
         assignors = start.assignors();
         current = left.map(GroupSettingsState::config).orElse(start);

@@ -3,19 +3,19 @@ package io.gregor.groups;
 import io.gregor.groups.internal.Coordinators;
 import io.gregor.groups.internal.ShareCoordinatorAdapter;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.RunningCoordinator;
-import io.gregor.internal.handover.ShareCoordinatorState;
 import io.gregor.internal.handover.Slot;
-import io.gregor.internal.metadata.CoordinatorSubscriber;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.resident.groups.RunningCoordinator;
+import io.gregor.internal.resident.groups.ShareCoordinatorState;
+import io.gregor.shared.coordinator.CoordinatorSubscriber;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metrics.Metrics;
@@ -41,7 +41,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class ShareCoordination {
     private static final String PART = "share coordinator";
 
-    private final Slot<ShareCoordinatorState> slot = Handover.NODE.slot(ShareCoordinatorState.class);
+    private final Handover handover;
+    private final Slot<ShareCoordinatorState> slot;
     private final RunningCoordinator<ShareCoordinatorService> running;
     private final DeferredRegistration<ShareCoordinator> registration;
     private final MetadataSubscription subscription;
@@ -50,12 +51,15 @@ public final class ShareCoordination {
     @Activate
     public ShareCoordination(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference Metrics metrics,
             @Reference MetadataFeed feed,
             @Reference Replicas replicas,
             @Reference LiveGroupSettings settings) {
+        this.handover = handover;
+        this.slot = handover.slot(ShareCoordinatorState.class);
         Coordinators coordinators = new Coordinators(config.nodeId(), settings.values(), metrics, replicas);
         Optional<ShareCoordinatorState> left = slot.left();
         this.running =
@@ -80,6 +84,7 @@ public final class ShareCoordination {
         registration.close();
         subscription.close();
         Coordinators.leave(
+                handover,
                 slot,
                 subscription.applied().map(image -> new ShareCoordinatorState(running, image)),
                 running.writer(),

@@ -7,6 +7,7 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.Handovers;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
@@ -17,7 +18,7 @@ class LiveGroupSettingsTest {
     private static final String INTERVAL = GroupCoordinatorConfig.CONSUMER_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
     private static final NodeConfig START = FakeNodeConfig.of();
 
-    private final LiveGroupSettings settings = new LiveGroupSettings(START);
+    private final LiveGroupSettings settings = new LiveGroupSettings(Handovers.ofStoppingNode(), START);
 
     /** Created once, like the configuration that the coordinator keeps. */
     private final GroupCoordinatorConfig kept = new GroupCoordinatorConfig(settings.values());

@@ -8,7 +8,7 @@ import io.gregor.internal.http.HttpListeners;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

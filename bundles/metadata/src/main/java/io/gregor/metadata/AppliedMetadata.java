@@ -2,10 +2,10 @@ package io.gregor.metadata;
 
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.MetadataHealth;
-import io.gregor.internal.metadata.MetadataWaits;
-import io.gregor.internal.metadata.PublisherInstallation;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
+import io.gregor.shared.metadata.MetadataWaits;
+import io.gregor.shared.metadata.PublisherInstallation;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.kafka.image.MetadataImage;

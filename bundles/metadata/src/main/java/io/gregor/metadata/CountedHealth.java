@@ -1,13 +1,13 @@
 package io.gregor.metadata;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.MetadataHealthState;
 import io.gregor.internal.handover.Relay;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.MetadataHealth;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.metadata.MetadataHealthState;
 import io.gregor.metadata.internal.CountingFaultHandler;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +26,7 @@ import org.osgi.service.component.annotations.Reference;
 /** Owns Kafka's metadata metrics, and provides fault handlers that increment them. Shared: any thread. */
 @Component(service = {MetadataHealth.class, CountedHealth.class})
 public final class CountedHealth implements MetadataHealth {
-    private final Slot<MetadataHealthState> slot = Handover.NODE.slot(MetadataHealthState.class);
+    private final Slot<MetadataHealthState> slot;
     private final MetadataHealthState state;
     private final FaultHandler loading;
     private final FaultHandler publishing;
@@ -35,7 +35,12 @@ public final class CountedHealth implements MetadataHealth {
 
     /** Registers the metrics of the node's roles, unless a predecessor has. */
     @Activate
-    public CountedHealth(@Reference NodeConfig config, @Reference NodeFaults faults, @Reference Metrics metrics) {
+    public CountedHealth(
+            @Reference Handover handover,
+            @Reference NodeConfig config,
+            @Reference NodeFaults faults,
+            @Reference Metrics metrics) {
+        this.slot = handover.slot(MetadataHealthState.class);
         boolean isController = config.roles().contains(Role.CONTROLLER);
         state = slot.left()
                 .orElseGet(() -> new MetadataHealthState(

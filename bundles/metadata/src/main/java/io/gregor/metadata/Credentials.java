@@ -1,10 +1,10 @@
 package io.gregor.metadata;
 
-import io.gregor.internal.handover.CredentialsState;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.internal.resident.metadata.CredentialsState;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.List;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.token.delegation.internals.DelegationTokenCache;
@@ -30,12 +30,17 @@ public final class Credentials {
     private static final String NODE_TYPE = "node";
 
     private final ServiceRegistrations services;
-    private final Slot<CredentialsState> slot = Handover.NODE.slot(CredentialsState.class);
+    private final Slot<CredentialsState> slot;
     private final CredentialsState state;
 
     /** Registers both services. */
     @Activate
-    public Credentials(BundleContext context, @Reference NodeConfig config, @Reference CountedHealth health) {
+    public Credentials(
+            BundleContext context,
+            @Reference Handover handover,
+            @Reference NodeConfig config,
+            @Reference CountedHealth health) {
+        this.slot = handover.slot(CredentialsState.class);
         state = slot.left().orElseGet(() -> empty(config, health));
         slot.taken();
         services = new ServiceRegistrations(context);

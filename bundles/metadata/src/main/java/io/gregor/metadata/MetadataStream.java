@@ -1,13 +1,13 @@
 package io.gregor.metadata;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.MetadataLoaderState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.internal.resident.metadata.MetadataLoaderState;
 import io.gregor.metadata.internal.MetadataPipeline;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.metrics.Metrics;
@@ -34,19 +34,21 @@ public final class MetadataStream {
     private final ServiceRegistrations services;
     private final NodeMetrics nodeMetrics;
     private final MetadataPipeline pipeline;
-    private final Slot<MetadataLoaderState> slot = Handover.NODE.slot(MetadataLoaderState.class);
+    private final Slot<MetadataLoaderState> slot;
     private final MetadataLoaderState state;
 
     /** Starts the loader and registers the services. */
     @Activate
     public MetadataStream(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference Metrics metrics,
             @Reference CountedHealth health,
             @Reference Credentials credentials,
             @Reference AclFeed acls,
             @Reference RaftManager<ApiMessageAndVersion> raft) {
+        this.slot = handover.slot(MetadataLoaderState.class);
         RaftClient<ApiMessageAndVersion> client = raft.client();
         services = new ServiceRegistrations(context);
         nodeMetrics = new NodeMetrics(

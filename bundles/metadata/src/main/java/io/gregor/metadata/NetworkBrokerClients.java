@@ -1,13 +1,13 @@
 package io.gregor.metadata;
 
 import io.gregor.internal.change.NodeReconfigurable;
-import io.gregor.internal.handover.BrokerClientsState;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.metadata.BrokerClientsState;
 import io.gregor.metadata.internal.ClientSettings;
 import io.gregor.metadata.internal.Destinations;
 import io.gregor.metadata.internal.InterBrokerChanges;
@@ -51,7 +51,7 @@ import org.slf4j.Logger;
         configurationPolicy = ConfigurationPolicy.REQUIRE,
         immediate = true)
 public final class NetworkBrokerClients implements BrokerClients {
-    private final Slot<BrokerClientsState> slot = Handover.NODE.slot(BrokerClientsState.class);
+    private final Slot<BrokerClientsState> slot;
     private final NodeConfig node;
     private final Metrics metrics;
     private final KRaftMetadataCache metadata;
@@ -63,9 +63,11 @@ public final class NetworkBrokerClients implements BrokerClients {
     /** Opens clients with these settings. */
     @Activate
     public NetworkBrokerClients(
+            @Reference Handover handover,
             @Reference NodeConfig node,
             @Reference Metrics metrics,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
+        this.slot = handover.slot(BrokerClientsState.class);
         this.node = node;
         this.metrics = metrics;
         this.metadata = metadata;

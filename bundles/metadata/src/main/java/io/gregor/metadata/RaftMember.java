@@ -2,7 +2,6 @@ package io.gregor.metadata;
 
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.RaftState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.node.Configurations;
@@ -11,14 +10,15 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.metadata.RaftState;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.metadata.internal.OutgoingSecurity;
 import io.gregor.metadata.internal.OutgoingSettings;
 import io.gregor.metadata.internal.QuorumEndpoints;
 import io.gregor.metadata.internal.RaftNode;
 import io.gregor.metadata.internal.VoterAddress;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.List;
@@ -64,8 +64,9 @@ public final class RaftMember implements QuorumMember {
     private final ServiceRegistrations services;
     private final OutgoingSecurity security;
     private final Thread starter;
-    private final Slot<RaftState> slot = Handover.NODE.slot(RaftState.class);
-    private final QuorumEndpoints endpoints = new QuorumEndpoints(slot.left());
+    private final Handover handover;
+    private final Slot<RaftState> slot;
+    private final QuorumEndpoints endpoints;
     private volatile PluginClasses classes = Utils.class::getClassLoader;
     private volatile Collection<Endpoint> listeners = List.of();
     private volatile @Nullable VoterAddress address;
@@ -75,16 +76,20 @@ public final class RaftMember implements QuorumMember {
     @Activate
     public RaftMember(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
             @Reference Metrics metrics,
             @Reference CountedHealth health) {
+        this.handover = handover;
+        this.slot = handover.slot(RaftState.class);
         this.config = config;
         this.identity = identity;
         this.faults = faults;
         this.metrics = metrics;
         this.health = health;
+        endpoints = new QuorumEndpoints(slot.left());
         security = OutgoingSecurity.inheriting(
                 slot.left().map(RaftState::config), config, OutgoingSettings::toControllers, () -> classes.loader());
         services = new ServiceRegistrations(context);
@@ -140,7 +145,7 @@ public final class RaftMember implements QuorumMember {
     void deactivate() {
         Utils.swallow(LOGGER, () -> starter.join(START_LIMIT_MS));
         RaftNode running = raft;
-        if (running != null && Handover.NODE.isNodeRunning()) {
+        if (running != null && handover.isNodeRunning()) {
             services.close();
             slot.leave(running.state(), running::close);
         } else {
@@ -181,7 +186,7 @@ public final class RaftMember implements QuorumMember {
             LOGGER.debug("raft could not start", e);
             faults.refuseStart(e.getMessage() == null ? e.toString() : e.getMessage());
         } catch (Throwable e) {
-            if (!Handover.NODE.refuses("raft could not start: " + e)) {
+            if (!faults.refusesUpdate("raft could not start: " + e)) {
                 faults.fatal("raft manager")
                         .handleFault("raft could not start: metadataLogDir=" + config.metadataLogDir(), e);
             }

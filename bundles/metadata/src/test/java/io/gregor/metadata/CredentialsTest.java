@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.Handovers;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,8 +52,8 @@ class CredentialsTest {
             throw new AssertionError(message, fault);
         };
         NodeFaults faults = Fake.of(NodeFaults.class, Map.of("nonFatal", failing, "fatal", failing));
-        health = new CountedHealth(config, faults, metrics);
-        credentials = new Credentials(context(), config, health);
+        health = new CountedHealth(Handovers.ofStoppingNode(), config, faults, metrics);
+        credentials = new Credentials(context(), Handovers.ofStoppingNode(), config, health);
     }
 
     @AfterEach

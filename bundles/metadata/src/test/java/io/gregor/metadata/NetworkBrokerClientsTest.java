@@ -3,6 +3,7 @@ package io.gregor.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.Handovers;
 import java.util.Map;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.common.memory.MemoryPool;
@@ -55,6 +56,7 @@ class NetworkBrokerClientsTest {
 
     private NetworkBrokerClients clients(String protocol) {
         return new NetworkBrokerClients(
+                Handovers.ofStoppingNode(),
                 FakeNodeConfig.of(Map.of("security.inter.broker.protocol", protocol)),
                 metrics,
                 new KRaftMetadataCache(1, () -> KRaftVersion.KRAFT_VERSION_1));

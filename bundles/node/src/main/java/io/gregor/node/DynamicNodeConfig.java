@@ -5,17 +5,17 @@ import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.LiveConfigState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.PublisherInstallation;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.change.LiveConfigService;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.start.AwaitedPluginClasses;
+import io.gregor.shared.metadata.PublisherInstallation;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.MetricName;
@@ -43,7 +43,7 @@ public final class DynamicNodeConfig {
     private static final Logger LOGGER = LoggerFactory.getLogger(DynamicNodeConfig.class);
 
     private final AwaitedPluginClasses classes = new AwaitedPluginClasses();
-    private final Slot<LiveConfigState> slot = Handover.NODE.slot(LiveConfigState.class);
+    private final Slot<LiveConfigState> slot;
     private final LiveConfigService live;
     private final ServiceRegistrations services;
     private final Metrics metrics;
@@ -54,9 +54,11 @@ public final class DynamicNodeConfig {
     @Activate
     public DynamicNodeConfig(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference Settings settings,
             @Reference Metrics metrics) {
+        this.slot = handover.slot(LiveConfigState.class);
         this.live = new LiveConfigService(settings, config, classes);
         slot.left().ifPresent(live::inherit);
         this.services = new ServiceRegistrations(context);

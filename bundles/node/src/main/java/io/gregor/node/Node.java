@@ -1,5 +1,6 @@
 package io.gregor.node;
 
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.node.internal.start.AwaitedPluginClasses;
@@ -37,9 +38,10 @@ public final class Node {
     @Activate
     public Node(
             BundleContext context,
+            @Reference Handover handover,
             @Reference ConfigurationAdmin configurations,
             @Reference(target = "(gregor.exit=true)") ObjIntConsumer<String> exit) {
-        start = new NodeStart(context, configurations, classes, exit);
+        start = new NodeStart(context, handover, configurations, classes, exit);
         thread = EngineThread.daemon("node-start", start);
         thread.start();
     }

@@ -1,11 +1,11 @@
 package io.gregor.node;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.ReadinessState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.node.ReadinessState;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.node.internal.start.OwnReplicas;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class NodeReadiness implements Readiness {
     /** Not below {@code io.gregor}: on a command's thread, the console's lines go to the shell's client. */
     private static final Logger LOGGER = LoggerFactory.getLogger("gregor.drain");
 
-    private final Slot<ReadinessState> slot = Handover.NODE.slot(ReadinessState.class);
+    private final Slot<ReadinessState> slot;
     private final NodeConfig config;
     private final BooleanSupplier isStopping;
     private volatile boolean hasCaughtUp;
@@ -56,10 +56,14 @@ public final class NodeReadiness implements Readiness {
 
     /** Called by Declarative Services. */
     @Activate
-    public NodeReadiness(BundleContext context, @Reference NodeConfig config) {
-        Bundle framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
+    public NodeReadiness(BundleContext context, @Reference Handover handover, @Reference NodeConfig config) {
+        this(handover, config, isStopping(context.getBundle(Constants.SYSTEM_BUNDLE_ID)));
+    }
+
+    NodeReadiness(Handover handover, NodeConfig config, BooleanSupplier isStopping) {
+        this.slot = handover.slot(ReadinessState.class);
         this.config = config;
-        this.isStopping = () -> framework.getState() == Bundle.STOPPING;
+        this.isStopping = isStopping;
         slot.left().ifPresent(left -> {
             hasCaughtUp = left.hasCaughtUp();
             isDraining = left.isDraining();
@@ -67,9 +71,8 @@ public final class NodeReadiness implements Readiness {
         slot.taken();
     }
 
-    NodeReadiness(NodeConfig config, BooleanSupplier isStopping) {
-        this.config = config;
-        this.isStopping = isStopping;
+    private static BooleanSupplier isStopping(Bundle framework) {
+        return () -> framework.getState() == Bundle.STOPPING;
     }
 
     @Deactivate

@@ -1,5 +1,6 @@
 package io.gregor.node;
 
+import io.gregor.engine.metrics.YammerViews;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
@@ -7,11 +8,10 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
-import io.gregor.internal.plugin.NamedService;
 import io.gregor.internal.plugin.PluginClasses;
-import io.gregor.internal.plugin.YammerViews;
 import io.gregor.node.internal.start.ClientTelemetryReceivers;
 import io.gregor.node.internal.start.NodeMetrics;
+import io.gregor.shared.plugin.NamedService;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class ReporterServices implements NodeReconfigurable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReporterServices.class);
 
+    private final Handover handover;
     private final NodeConfig config;
     private final Metrics metrics;
     private final KafkaMetricsContext context;
@@ -58,9 +59,11 @@ public final class ReporterServices implements NodeReconfigurable {
     @Activate
     public ReporterServices(
             BundleContext bundle,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference Metrics metrics) {
+        this.handover = handover;
         this.config = config;
         this.metrics = metrics;
         this.context = NodeMetrics.context(config, identity.clusterId());
@@ -78,7 +81,7 @@ public final class ReporterServices implements NodeReconfigurable {
     /** While the node runs, the reporters stay in the registry for a successor, because a removed one is closed. */
     @Deactivate
     void deactivate() {
-        hasLeft = Handover.NODE.isNodeRunning();
+        hasLeft = handover.isNodeRunning();
     }
 
     /** Adds a reporter. The registry passes all existing metrics to it. */

@@ -3,8 +3,8 @@ package io.gregor.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.change.ConfigChange;
-import io.gregor.internal.room.HeapBounds;
-import io.gregor.internal.room.HeapShare;
+import io.gregor.internal.node.HeapShare;
+import io.gregor.internal.resident.node.HeapBounds;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.Map;
 import java.util.Set;

@@ -6,6 +6,7 @@ import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.Handovers;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,7 +31,8 @@ class NodeReadinessTest {
 
     private final KRaftMetadataCache metadata = new KRaftMetadataCache(1, () -> KRaftVersion.KRAFT_VERSION_1);
     private boolean isStopping;
-    private final NodeReadiness readiness = new NodeReadiness(FakeNodeConfig.of(), () -> isStopping);
+    private final NodeReadiness readiness =
+            new NodeReadiness(Handovers.ofStoppingNode(), FakeNodeConfig.of(), () -> isStopping);
 
     @BeforeEach
     void bind() {

@@ -6,6 +6,7 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.FakeReference;
+import io.gregor.testing.Handovers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ class ReporterServicesTest {
     private final FakeNodeConfig config = FakeNodeConfig.of(Map.of("metrics.context.site", "north"));
     private final Metrics metrics = new Metrics(new MetricConfig(), new CopyOnWriteArrayList<>(), Time.SYSTEM);
     private final List<String> offered = new ArrayList<>();
-    private final ReporterServices services = new ReporterServices(bundle(), config, FakeNodeConfig.IDENTITY, metrics);
+    private final ReporterServices services =
+            new ReporterServices(bundle(), Handovers.ofStoppingNode(), config, FakeNodeConfig.IDENTITY, metrics);
     private final RecordingReporter reporter = new RecordingReporter();
     private final FakeReference<MetricsReporter> reference = FakeReference.of(7);
 

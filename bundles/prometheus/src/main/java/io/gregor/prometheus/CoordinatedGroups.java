@@ -1,9 +1,9 @@
 package io.gregor.prometheus;
 
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.HeapShare;
+import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.room.HeapShare;
-import io.gregor.internal.room.HeapShares;
 import io.gregor.prometheus.internal.Lag;
 import io.gregor.prometheus.internal.LagReader;
 import java.time.Duration;

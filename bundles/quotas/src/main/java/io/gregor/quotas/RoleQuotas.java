@@ -1,26 +1,26 @@
 package io.gregor.quotas;
 
-import io.gregor.internal.handover.ClientQuotaLimits;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.ReplicationQuotas;
-import io.gregor.internal.room.HeapShares;
+import io.gregor.internal.resident.quotas.ClientQuotaLimits;
 import io.gregor.quotas.internal.ClientQuotaSubscriber;
 import io.gregor.quotas.internal.ManagedQuotas;
 import io.gregor.quotas.internal.QuotaCallbackSubscription;
 import io.gregor.quotas.internal.ReplaceableCallback;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.Map;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
@@ -64,6 +64,7 @@ public final class RoleQuotas {
     public RoleQuotas(
             BundleContext context,
             Map<String, Object> properties,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
@@ -81,7 +82,7 @@ public final class RoleQuotas {
                 () -> QuotaFactory.instantiate(values, metrics, Time.SYSTEM, prefix, role.property()));
         this.quotas = new ManagedQuotas(managers, metrics, shares, prefix, Time.SYSTEM);
         this.subscriber = new ClientQuotaSubscriber(quotas, role == Role.BROKER ? managers : null, config.nodeId());
-        this.slot = Handover.NODE.slot(ClientQuotaLimits.class, role);
+        this.slot = handover.slot(ClientQuotaLimits.class, role);
         slot.left().ifPresent(limits -> EngineThread.run(() -> subscriber.takeOver(limits)));
     }
 

@@ -1,6 +1,6 @@
 package io.gregor.replication;
 
-import static io.gregor.internal.node.GregorConfigs.PRODUCER_ENTRIES_MAX_CONFIG;
+import static io.gregor.shared.keys.GregorConfigs.PRODUCER_ENTRIES_MAX_CONFIG;
 
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
@@ -8,12 +8,12 @@ import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.replication.ProducerLimit;
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.producer.EarlyExpiry;
 import io.gregor.replication.internal.producer.ProducerBudget;
 import io.gregor.replication.internal.producer.ProducerLimitMetrics;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;

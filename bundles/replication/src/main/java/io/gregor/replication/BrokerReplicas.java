@@ -5,25 +5,22 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.ReplicasState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.ReplicationView;
+import io.gregor.internal.resident.replication.ReplicasState;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
@@ -36,6 +33,9 @@ import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.status.ClusterReplicas;
 import io.gregor.replication.internal.status.LossProblems;
 import io.gregor.replication.internal.status.ReplicaProblems;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +59,8 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
  */
 @Component(configurationPid = Configurations.BROKER, configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class BrokerReplicas {
-    private final Slot<ReplicasState> slot = Handover.NODE.slot(ReplicasState.class);
+    private final Handover handover;
+    private final Slot<ReplicasState> slot;
     private final ReplicaManager replicas;
     private final DeferredRegistration<Replicas> registration;
     private final DeferredRegistration<LogDirMoves> movesRegistration;
@@ -86,6 +87,7 @@ public final class BrokerReplicas {
     @Activate
     public BrokerReplicas(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig node,
             @Reference NodeFaults faults,
             @Reference BrokerRegistered registered,
@@ -102,6 +104,8 @@ public final class BrokerReplicas {
             @Reference SelectorServices selectors,
             @Reference BrokerClients clients,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
+        this.handover = handover;
+        this.slot = handover.slot(ReplicasState.class);
         this.replicas = EngineThread.call(() -> new ReplicaManager(
                 node,
                 logs,
@@ -112,6 +116,9 @@ public final class BrokerReplicas {
                 (leader, fetcherId) -> new RemoteLeaderEndPoint(node, metadata, clients, leader, fetcherId),
                 () -> quotas,
                 selectors::current,
+                slot.left()
+                        .map(ReplicasState::sessions)
+                        .orElseGet(() -> FetchSessions.create(node.values(), Time.SYSTEM)),
                 Time.SYSTEM));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, Replicas.class, replicas);
         ReplicaProblems problems = new ReplicaProblems(node.nodeId(), () -> peers);
@@ -149,9 +156,9 @@ public final class BrokerReplicas {
         registration.close();
         subscription.close();
         healing.close();
-        EngineThread.run(replicas::close);
+        EngineThread.run(() -> replicas.close(handover.isNodeRunning()));
         Optional<MetadataImage> applied = subscription.applied();
-        if (applied.isPresent() && Handover.NODE.isNodeRunning()) {
+        if (applied.isPresent() && handover.isNodeRunning()) {
             List<ReplicasState.Partition> partitions = replicas.partitions().all().stream()
                     .map(Partition::handOver)
                     .toList();

@@ -3,9 +3,9 @@ package io.gregor.replication;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.change.ThreadCounts;
-import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.replication.internal.ReplicaManager;
+import io.gregor.shared.change.ThreadCounts;
+import io.gregor.shared.keys.InterBrokerKeys;
 import java.util.Set;
 import org.apache.kafka.server.config.ReplicationConfigs;
 

@@ -2,8 +2,8 @@ package io.gregor.replication;
 
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.plugin.NamedService;
-import io.gregor.internal.plugin.RankedServices;
+import io.gregor.shared.plugin.NamedService;
+import io.gregor.shared.services.RankedServices;
 import org.apache.kafka.common.replica.ReplicaSelector;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.ServiceReference;

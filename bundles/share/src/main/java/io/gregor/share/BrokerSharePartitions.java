@@ -1,20 +1,22 @@
 package io.gregor.share;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.ShareState;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.resident.share.ShareState;
 import io.gregor.internal.share.SharePartitions;
 import io.gregor.share.internal.ShareParts;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
@@ -39,16 +41,18 @@ import org.osgi.service.component.annotations.Reference;
         immediate = true,
         service = {})
 public final class BrokerSharePartitions {
-    private final Slot<ShareState> slot = Handover.NODE.slot(ShareState.class);
+    private final Handover handover;
+    private final Slot<ShareState> slot;
     private final ShareParts parts;
     private final DeferredRegistration<SharePartitions> registration;
-    private final DeferredRegistration<ConnectionDisconnectListener> disconnections;
+    private final LastingServices lasting;
     private final MetadataSubscription subscription;
 
     /** Builds the parts. {@link SharePartitions} is registered after the first metadata image. */
     @Activate
     public BrokerSharePartitions(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig node,
             @Reference NodeFaults faults,
             @Reference MetadataFeed feed,
@@ -58,20 +62,21 @@ public final class BrokerSharePartitions {
             @Reference(target = "(role=broker)") Timer timer,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
             @Reference BrokerClients clients) {
+        this.handover = handover;
+        this.slot = handover.slot(ShareState.class);
         ShareParts.Services services =
-                new ShareParts.Services(node, replicas, persister, groups, metadata, clients, timer);
+                new ShareParts.Services(handover, node, replicas, persister, groups, metadata, clients, timer);
         Optional<ShareState> left = slot.left();
         this.parts = EngineThread.call(() -> new ShareParts(services, Time.SYSTEM, left));
         this.registration = new DeferredRegistration<>(context, Role.BROKER, SharePartitions.class, parts.partitions());
-        this.disconnections = left.map(ShareState::disconnections)
-                .orElseGet(() -> new DeferredRegistration<>(
-                        Handover.NODE.lasting(context),
-                        Role.BROKER,
-                        ConnectionDisconnectListener.class,
-                        parts.disconnections()));
+        this.lasting = handover.services("share");
         this.subscription = new MetadataSubscription(feed, faults, "share partitions", parts.subscriber());
         if (left.isEmpty()) {
-            disconnections.publish();
+            // It stays registered, so that a session ends with its connection while it has no owner.
+            lasting.register(
+                    ConnectionDisconnectListener.class,
+                    parts.disconnections(),
+                    Map.of(Role.PROPERTY, Role.BROKER.property()));
         }
         subscription.start(registration::publish);
         slot.taken();
@@ -82,10 +87,10 @@ public final class BrokerSharePartitions {
     public void close() {
         registration.close();
         subscription.close();
-        if (Handover.NODE.isNodeRunning()) {
-            slot.leave(EngineThread.call(() -> parts.handOver(disconnections)), disconnections::close);
+        if (handover.isNodeRunning()) {
+            slot.leave(EngineThread.call(parts::handOver), lasting::close);
         } else {
-            disconnections.close();
+            lasting.close();
         }
         EngineThread.run(parts::close);
     }

@@ -2,20 +2,20 @@ package io.gregor.storage;
 
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.LogsState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.internal.resident.storage.LogsState;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
+import io.gregor.shared.services.ServiceRegistrations;
 import io.gregor.storage.internal.LogStore;
 import io.gregor.storage.internal.LogsSubscriber;
 import java.io.IOException;
@@ -40,7 +40,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class BrokerLogs {
     private static final String PART = "storage";
 
-    private final Slot<LogsState> slot = Handover.NODE.slot(LogsState.class);
+    private final Slot<LogsState> slot;
     private final ServiceRegistrations services;
     private @Nullable LogStore logs;
     private @Nullable MetadataSubscription subscription;
@@ -50,11 +50,13 @@ public final class BrokerLogs {
     @Activate
     public BrokerLogs(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig node,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
             @Reference MetadataFeed feed,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata) {
+        this.slot = handover.slot(LogsState.class);
         this.services = new ServiceRegistrations(context, Role.BROKER);
         LogStore store = EngineThread.call(() -> open(node, identity, faults, metadata));
         if (store != null) {

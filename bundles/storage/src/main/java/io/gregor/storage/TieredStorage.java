@@ -2,20 +2,20 @@ package io.gregor.storage;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.RemoteLogsState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.storage.RemoteLogsState;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.shared.services.DeferredRegistration;
 import io.gregor.storage.internal.RemoteLogStore;
 import java.io.IOException;
 import java.util.Objects;
@@ -50,8 +50,8 @@ public final class TieredStorage {
     private static final Logger LOGGER = LoggerFactory.getLogger(TieredStorage.class);
     private static final long START_LIMIT_MS = 30_000;
 
-    private final Slot<RemoteLogsState> slot = Handover.NODE.slot(RemoteLogsState.class);
-    private final Optional<RemoteLogsState> left = slot.left();
+    private final Slot<RemoteLogsState> slot;
+    private final Optional<RemoteLogsState> left;
     private final BundleContext context;
     private final NodeConfig config;
     private final NodeIdentity identity;
@@ -72,19 +72,23 @@ public final class TieredStorage {
     @GuardedBy("this")
     private boolean isBrokerReady;
 
-    private final AtomicBoolean isNotified =
-            new AtomicBoolean(left.filter(RemoteLogsState::knowsBrokerIsReady).isPresent());
+    private final AtomicBoolean isNotified;
 
     /** Stores the dependencies; {@link #activate} starts the work. */
     @Activate
     public TieredStorage(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
             @Reference Metrics metrics,
             @Reference Logs logs,
             @Reference LiveRemoteSettings settings) {
+        this.slot = handover.slot(RemoteLogsState.class);
+        this.left = slot.left();
+        this.isNotified = new AtomicBoolean(
+                left.filter(RemoteLogsState::knowsBrokerIsReady).isPresent());
         this.context = context;
         this.config = config;
         this.identity = identity;

@@ -2,13 +2,13 @@ package io.gregor.telemetry;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
 import io.gregor.telemetry.internal.PlaceholderMetrics;
 import io.gregor.telemetry.internal.Receivers;
 import io.gregor.telemetry.internal.Subscriptions;

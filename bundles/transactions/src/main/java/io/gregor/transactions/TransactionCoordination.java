@@ -1,27 +1,27 @@
 package io.gregor.transactions;
 
+import io.gregor.engine.coordinator.CoordinatorKind;
+import io.gregor.engine.coordinator.CoordinatorLedger;
+import io.gregor.engine.timer.TicklessTimer;
 import io.gregor.internal.broker.ProducerIds;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
-import io.gregor.internal.handover.TransactionsState;
 import io.gregor.internal.metadata.BrokerClients;
-import io.gregor.internal.metadata.CoordinatorSubscriber;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.replication.TicklessTimer;
-import io.gregor.internal.room.CoordinatorKind;
-import io.gregor.internal.room.CoordinatorLedger;
-import io.gregor.internal.room.CoordinatorRoom;
-import io.gregor.internal.room.HeapShares;
+import io.gregor.internal.resident.transactions.TransactionsState;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.internal.transactions.TransactionMarkers;
+import io.gregor.shared.coordinator.CoordinatorRoom;
+import io.gregor.shared.coordinator.CoordinatorSubscriber;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.DeferredRegistration;
 import io.gregor.transactions.internal.CoordinatorRuntimeFactory;
 import io.gregor.transactions.internal.CoordinatorSettings;
 import io.gregor.transactions.internal.InheritedShards;
@@ -81,7 +81,8 @@ public final class TransactionCoordination {
     /** Present if a predecessor's client still waits for a broker. It has the metrics, so this one goes without. */
     private final Optional<CompletableFuture<Void>> earlierClient;
 
-    private final Slot<TransactionsState> slot = Handover.NODE.slot(TransactionsState.class);
+    private final Handover handover;
+    private final Slot<TransactionsState> slot;
     private final KafkaMetricsGroup gauges =
             new KafkaMetricsGroup("kafka.coordinator.transaction", "TransactionMarkerChannelManager");
     private final TxnMarkerSenderThread channel;
@@ -102,6 +103,7 @@ public final class TransactionCoordination {
     @Activate
     public TransactionCoordination(
             BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference Metrics metrics,
@@ -109,6 +111,8 @@ public final class TransactionCoordination {
             @Reference(target = "(role=broker)") Replicas replicas,
             @Reference HeapShares shares,
             @Reference BrokerClients clients) {
+        this.handover = handover;
+        this.slot = handover.slot(TransactionsState.class);
         CoordinatorSettings settings = CoordinatorSettings.of(config);
         PartitionLeaders leaders = new PartitionLeaders(clients::listener);
         Timer timer = EngineThread.call(() -> TicklessTimer.withReaper("transaction-coordinator"));
@@ -177,7 +181,7 @@ public final class TransactionCoordination {
         room.close();
         gauges.removeMetric(UNKNOWN_DESTINATIONS);
         gauges.removeMetric(COMPLETIONS_TO_RETRY);
-        EngineThread.run(Handover.NODE.isNodeRunning() ? this::handOver : this::stopThreads);
+        EngineThread.run(handover.isNodeRunning() ? this::handOver : this::stopThreads);
     }
 
     /** The runtime stops first, because it starts markers. */

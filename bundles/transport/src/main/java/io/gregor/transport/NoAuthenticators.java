@@ -3,7 +3,7 @@ package io.gregor.transport;
 import io.gregor.api.security.Authenticators;
 import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.transport.internal.security.ChannelPrincipal;
 import java.util.Map;
 import java.util.Objects;

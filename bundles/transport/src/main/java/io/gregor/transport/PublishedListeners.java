@@ -1,7 +1,7 @@
 package io.gregor.transport;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.handover.Handover;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.internal.transport.ListenerRegistrar;
@@ -9,7 +9,6 @@ import io.gregor.transport.internal.listener.BoundPorts;
 import io.gregor.transport.internal.listener.ListenerAnnouncement;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -17,9 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
-import org.osgi.framework.ServiceRegistration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,18 +29,12 @@ final class PublishedListeners implements ListenerAnnouncement {
     /** Longer than the registrar's own timeout. */
     private static final long REGISTERED_WITHIN_MS = 60_000;
 
-    private final BundleContext context;
+    private final LastingServices lasting;
     private final Role role;
     private final AtomicReference<@Nullable ListenerRegistrar> registrar = new AtomicReference<>();
-    private final Object lock = new Object();
 
-    @GuardedBy("lock")
-    private @Nullable ServiceRegistration<BoundListeners> shown;
-
-    /** {@code shown} is the service of a predecessor, or null. */
-    PublishedListeners(BundleContext context, Role role, @Nullable ServiceRegistration<BoundListeners> shown) {
-        this.context = Handover.NODE.lasting(context);
-        this.shown = shown;
+    PublishedListeners(Handover handover, Role role) {
+        this.lasting = handover.services("listeners/" + role.property());
         this.role = role;
     }
 
@@ -60,16 +50,7 @@ final class PublishedListeners implements ListenerAnnouncement {
     /** Registers the new service before it unregisters the previous one. */
     @Override
     public void show(BoundPorts ports) {
-        ServiceRegistration<BoundListeners> next = context.registerService(
-                BoundListeners.class, ports, FrameworkUtil.asDictionary(Map.of(Role.PROPERTY, role.property())));
-        ServiceRegistration<BoundListeners> previous;
-        synchronized (lock) {
-            previous = shown;
-            shown = next;
-        }
-        if (previous != null) {
-            previous.unregister();
-        }
+        lasting.register(BoundListeners.class, ports, Map.of(Role.PROPERTY, role.property()));
     }
 
     @Override
@@ -94,22 +75,9 @@ final class PublishedListeners implements ListenerAnnouncement {
         }
     }
 
-    /** The service, which stays registered if this component stops without {@link #close}. */
-    ServiceRegistration<BoundListeners> shown() {
-        synchronized (lock) {
-            return Objects.requireNonNull(shown, "no port is bound yet");
-        }
-    }
-
+    /** Unregisters the service. Without this call it stays until a successor has registered its own. */
     void close() {
-        ServiceRegistration<BoundListeners> previous;
-        synchronized (lock) {
-            previous = shown;
-            shown = null;
-        }
-        if (previous != null) {
-            previous.unregister();
-        }
+        lasting.close();
     }
 
     /** Restores the previous endpoints, because a registration that timed out may still take effect. */

@@ -6,22 +6,20 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.dispatch.ApiVersionsResponses;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
-import io.gregor.internal.handover.TransportState;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.MetadataSubscription;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.request.FrameIntake;
+import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ListenerRegistrar;
 import io.gregor.internal.transport.ListenersDrain;
@@ -29,6 +27,8 @@ import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.internal.transport.ListenersPrepared;
 import io.gregor.internal.transport.RequestGate;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.metadata.MetadataSubscription;
+import io.gregor.shared.services.ServiceRegistrations;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.AddressRateSubscriber;
 import io.gregor.transport.internal.listener.DynamicTransportConfig;
@@ -74,6 +74,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
         configurationPid = Configurations.ROLE,
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 public final class RoleListeners implements FrameworkListener, BundleUse {
+    private final Handover handover;
     private final SecurityServices security = new SecurityServices();
     private final BundleContext context;
     private final Role role;
@@ -106,19 +107,20 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     public RoleListeners(
             BundleContext context,
             Config settings,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference Metrics metrics) {
+        this.handover = handover;
         this.context = context;
         this.faults = faults;
         this.role = Role.of(settings.role());
         this.registrations = new ServiceRegistrations(context, role);
         this.whileOpen = new ServiceRegistrations(context, role);
-        this.slot = Handover.NODE.slot(TransportState.class, role);
+        this.slot = handover.slot(TransportState.class, role);
         Optional<NodeConfig> inherited = slot.left().map(TransportState::config);
         this.atStart = config;
-        this.published = new PublishedListeners(
-                context, role, slot.left().map(TransportState::bound).orElse(null));
+        this.published = new PublishedListeners(handover, role);
         this.socketServer = new SocketServer(role, inherited.orElse(config), faults, metrics, security, published);
         this.transport = socketServer.transport();
         this.dynamic = socketServer.settings(inherited, () -> {
@@ -162,12 +164,12 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         context.removeFrameworkListener(this);
         whileOpen.close();
         registrations.close();
-        if (Handover.NODE.isNodeRunning() && socketServer.isOpen()) {
+        if (handover.isNodeRunning() && socketServer.isOpen()) {
             hasLeft = true;
-            TransportState state = dynamic.betweenChanges(
-                    inEffect -> ListenerHandover.leave(socketServer, inEffect.orElse(atStart), published.shown()));
+            TransportState state =
+                    dynamic.betweenChanges(inEffect -> ListenerHandover.leave(socketServer, inEffect.orElse(atStart)));
             slot.leave(state, () -> ListenerHandover.close(state));
-            Handover.NODE.overlap().atEnd(state.connections()::release);
+            handover.overlap().atEnd(state.connections()::release);
         } else {
             published.close();
             socketServer.close();
@@ -190,7 +192,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
 
     /** While the node runs, the role comes back, and its requests wait for it. */
     void unbindReady(RoleReady latch) {
-        if (!Handover.NODE.isNodeRunning()) {
+        if (!handover.isNodeRunning()) {
             whileOpen.close();
             socketServer.close();
         }

@@ -1,6 +1,6 @@
 package io.gregor.broker.internal;
 
-import io.gregor.internal.registration.RegistrationChannel;
+import io.gregor.engine.network.RegistrationChannel;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Optional;

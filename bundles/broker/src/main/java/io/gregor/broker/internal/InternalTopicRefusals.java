@@ -1,7 +1,7 @@
 package io.gregor.broker.internal;
 
 import io.gregor.internal.metadata.ServedMetadata;
-import io.gregor.internal.node.InternalTopic;
+import io.gregor.shared.keys.InternalTopic;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

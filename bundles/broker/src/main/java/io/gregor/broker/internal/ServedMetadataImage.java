@@ -1,7 +1,7 @@
 package io.gregor.broker.internal;
 
-import io.gregor.internal.metadata.MetadataWaits;
 import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.shared.metadata.MetadataWaits;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.kafka.image.MetadataDelta;

@@ -1,7 +1,6 @@
 package io.gregor.controller.internal;
 
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.metadata.AclConditions;
 import io.gregor.internal.metadata.ServedMetadata;
 import java.util.ArrayList;
 import java.util.Collection;

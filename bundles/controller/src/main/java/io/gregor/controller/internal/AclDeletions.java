@@ -1,6 +1,6 @@
 package io.gregor.controller.internal;
 
-import io.gregor.internal.security.AclHosts;
+import io.gregor.shared.security.AclHosts;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.acl.AclBindingFilter;

@@ -1,7 +1,7 @@
 package io.gregor.controller.internal;
 
-import io.gregor.internal.plugin.NamedService;
-import io.gregor.internal.plugin.RankedServices;
+import io.gregor.shared.plugin.NamedService;
+import io.gregor.shared.services.RankedServices;
 import java.util.Map;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.server.config.AbstractKafkaConfig;

@@ -1,7 +1,7 @@
 package io.gregor.controller.internal;
 
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.ProviderReferences;
+import io.gregor.shared.secrets.ProviderReferences;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;

@@ -2,7 +2,7 @@ package io.gregor.controller.internal;
 
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
-import io.gregor.internal.node.ServiceRegistrations;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.lang.reflect.Array;
 import java.util.EnumSet;
 import java.util.Set;

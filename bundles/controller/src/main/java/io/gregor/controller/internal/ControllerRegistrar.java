@@ -1,13 +1,13 @@
 package io.gregor.controller.internal;
 
-import io.gregor.internal.cluster.GregorNodes;
-import io.gregor.internal.handover.ControllerState;
-import io.gregor.internal.node.DeferredRegistration;
+import io.gregor.engine.network.RegistrationChannel;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.registration.AdvertisedListeners;
-import io.gregor.internal.registration.RegistrationChannel;
-import io.gregor.internal.registration.Reregistration;
+import io.gregor.internal.resident.controller.ControllerState;
 import io.gregor.internal.transport.ListenerRegistrar;
+import io.gregor.shared.metadata.GregorNodes;
+import io.gregor.shared.registration.AdvertisedListeners;
+import io.gregor.shared.registration.Reregistration;
+import io.gregor.shared.services.DeferredRegistration;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.gregor.controller.internal;
 
-import io.gregor.internal.handover.ControllerState.Rules;
 import io.gregor.internal.handover.Relay;
 import io.gregor.internal.metadata.MetadataHealth;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.resident.controller.ControllerState.Rules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

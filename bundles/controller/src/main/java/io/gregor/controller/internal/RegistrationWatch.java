@@ -1,7 +1,7 @@
 package io.gregor.controller.internal;
 
-import io.gregor.internal.metadata.MetadataWaits;
-import io.gregor.internal.registration.Reregistration;
+import io.gregor.shared.metadata.MetadataWaits;
+import io.gregor.shared.registration.Reregistration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;

@@ -1,10 +1,9 @@
 package io.gregor.controller.internal;
 
-import io.gregor.internal.handover.ControllerState;
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.PublisherInstallation;
+import io.gregor.internal.resident.controller.ControllerState;
+import io.gregor.shared.metadata.PublisherInstallation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public final class RunningController implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(RunningController.class);
     private static final long REMOVAL_TIMEOUT_MS = 5_000;
 
-    private final Slot<ControllerState> slot = Handover.NODE.slot(ControllerState.class);
+    private final Slot<ControllerState> slot;
     private final ControllerState.Rules rules;
 
     private final QuorumControllerMetrics metrics;
@@ -42,8 +41,13 @@ public final class RunningController implements AutoCloseable {
      * @param advertised the advertised listeners of this controller
      * @throws Exception if the metadata directory cannot be read or the local host name cannot be resolved
      */
-    public RunningController(BundleContext context, ControllerDependencies dependencies, List<Endpoint> advertised)
+    public RunningController(
+            BundleContext context,
+            Slot<ControllerState> slot,
+            ControllerDependencies dependencies,
+            List<Endpoint> advertised)
             throws Exception {
+        this.slot = slot;
         QuorumControllerFactory settings = new QuorumControllerFactory(dependencies);
         MetadataFeed feed = dependencies.feed();
         Optional<ControllerState> left = slot.left();

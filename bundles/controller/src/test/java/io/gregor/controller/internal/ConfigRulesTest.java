@@ -3,7 +3,7 @@ package io.gregor.controller.internal;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.internal.node.Assignors;
+import io.gregor.engine.coordinator.Assignors;
 import io.gregor.internal.node.NodeConfig;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;

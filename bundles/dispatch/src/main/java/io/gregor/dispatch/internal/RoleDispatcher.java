@@ -19,10 +19,10 @@ import io.gregor.dispatch.internal.request.RequestTrace;
 import io.gregor.dispatch.internal.request.ResponseFilters;
 import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.RequestRouter;
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.EngineThread;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -45,6 +45,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     private final LongSupplier clockNs;
     private final CompletedRequests completed;
     private final QuotaMeter meter;
+    private volatile BooleanSupplier isReplaced = () -> false;
 
     public RoleDispatcher(
             HandlerRegistry registry,
@@ -180,12 +181,17 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
         return meter;
     }
 
+    /** Call it before the channel closes. While the node runs, the callbacks that come afterwards still run. */
+    void closes(BooleanSupplier isNodeRunning) {
+        isReplaced = isNodeRunning;
+    }
+
     @Override
     public void later(CallbackRequest work) {
         if (channel.putCallback(work)) {
             return;
         }
-        if (Handover.NODE.isNodeRunning()) {
+        if (isReplaced.getAsBoolean()) {
             // This dispatch was replaced while the request waited, and its connection is still open.
             EngineThread.daemon("gregor-late-callback", () -> work.run(RequestLocal.noCaching()))
                     .start();

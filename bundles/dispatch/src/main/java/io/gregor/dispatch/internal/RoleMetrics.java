@@ -19,7 +19,7 @@ import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.transport.NetworkDomains;
+import io.gregor.shared.network.NetworkDomains;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

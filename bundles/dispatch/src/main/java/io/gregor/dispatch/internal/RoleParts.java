@@ -12,9 +12,8 @@ import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.thread.BackgroundWork;
 import io.gregor.dispatch.internal.thread.HandlerPool;
 import io.gregor.dispatch.internal.thread.RequestChannel;
-import io.gregor.internal.handover.Handover;
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.keys.GregorConfigs;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -115,9 +114,10 @@ public record RoleParts(
     }
 
     /** Stops the handler threads after their current requests. */
-    public void close() {
+    public void close(BooleanSupplier isNodeRunning) {
+        dispatcher.closes(isNodeRunning);
         long endNs = System.nanoTime() + STOP_LIMIT.toNanos();
-        while (Handover.NODE.isNodeRunning() && !channel.isEmpty() && endNs - System.nanoTime() > 0) {
+        while (isNodeRunning.getAsBoolean() && !channel.isEmpty() && endNs - System.nanoTime() > 0) {
             LockSupport.parkNanos(POLL_NS); // queued work has connections that stay open
         }
         registry.closeWaits();

@@ -1,15 +1,15 @@
 package io.gregor.groups.internal;
 
-import io.gregor.internal.handover.GroupCoordinatorState;
+import io.gregor.engine.coordinator.CoordinatorLedger;
+import io.gregor.engine.timer.TicklessTimer;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.RunningCoordinator;
 import io.gregor.internal.handover.Slot;
-import io.gregor.internal.replication.CoordinatorLogLoader;
-import io.gregor.internal.replication.CoordinatorWriter;
-import io.gregor.internal.replication.ReplicaWriter;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.replication.TicklessTimer;
-import io.gregor.internal.room.CoordinatorLedger;
+import io.gregor.internal.resident.coordinator.CoordinatorLogLoader;
+import io.gregor.internal.resident.coordinator.CoordinatorWriter;
+import io.gregor.internal.resident.groups.GroupCoordinatorState;
+import io.gregor.internal.resident.groups.ReplicaWriter;
+import io.gregor.internal.resident.groups.RunningCoordinator;
 import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.internals.Plugin;
@@ -85,8 +85,8 @@ public record Coordinators(int nodeId, AbstractConfig live, Metrics metrics, Rep
      * @param state empty if the coordinator has not started
      */
     public static <T extends Record> void leave(
-            Slot<T> slot, Optional<T> state, CoordinatorWriter writer, Runnable shutdown) {
-        if (state.isEmpty() || !Handover.NODE.isNodeRunning()) {
+            Handover handover, Slot<T> slot, Optional<T> state, CoordinatorWriter writer, Runnable shutdown) {
+        if (state.isEmpty() || !handover.isNodeRunning()) {
             shutdown.run();
             return;
         }

@@ -1,6 +1,6 @@
 package io.gregor.groups.internal;
 
-import io.gregor.internal.room.CoordinatorRoom;
+import io.gregor.shared.coordinator.CoordinatorRoom;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.gregor.groups.internal;
 
-import io.gregor.internal.metadata.CoordinatorSubscriber;
+import io.gregor.internal.metadata.Coordinator;
 import java.util.OptionalInt;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.config.ConfigResource;
@@ -11,7 +11,7 @@ import org.apache.kafka.image.MetadataImage;
 /**
  * Passes metadata changes, including group configs, to the group coordinator. Owned by the metadata loader's thread.
  */
-public record GroupCoordinatorAdapter(GroupCoordinator coordinator) implements CoordinatorSubscriber.Coordinator {
+public record GroupCoordinatorAdapter(GroupCoordinator coordinator) implements Coordinator {
     @Override
     public void startup(IntSupplier partitions) {
         coordinator.startup(partitions);

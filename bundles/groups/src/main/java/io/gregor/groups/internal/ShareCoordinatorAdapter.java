@@ -1,6 +1,6 @@
 package io.gregor.groups.internal;
 
-import io.gregor.internal.metadata.CoordinatorSubscriber;
+import io.gregor.internal.metadata.Coordinator;
 import java.util.OptionalInt;
 import java.util.function.IntSupplier;
 import org.apache.kafka.coordinator.share.ShareCoordinator;
@@ -8,7 +8,7 @@ import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 
 /** Passes metadata changes to the share coordinator. Owned by the metadata loader's thread. */
-public record ShareCoordinatorAdapter(ShareCoordinator coordinator) implements CoordinatorSubscriber.Coordinator {
+public record ShareCoordinatorAdapter(ShareCoordinator coordinator) implements Coordinator {
     @Override
     public void startup(IntSupplier partitions) {
         coordinator.startup(partitions);

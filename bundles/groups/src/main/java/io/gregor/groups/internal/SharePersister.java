@@ -1,7 +1,7 @@
 package io.gregor.groups.internal;
 
+import io.gregor.engine.timer.TicklessTimer;
 import io.gregor.internal.metadata.BrokerClients;
-import io.gregor.internal.replication.TicklessTimer;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Time;

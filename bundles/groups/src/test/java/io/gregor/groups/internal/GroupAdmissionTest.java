@@ -2,9 +2,9 @@ package io.gregor.groups.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.room.CoordinatorKind;
-import io.gregor.internal.room.CoordinatorLedger;
-import io.gregor.internal.room.CoordinatorRoom;
+import io.gregor.engine.coordinator.CoordinatorKind;
+import io.gregor.engine.coordinator.CoordinatorLedger;
+import io.gregor.shared.coordinator.CoordinatorRoom;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeRequest;
 import io.gregor.testing.ManualTime;

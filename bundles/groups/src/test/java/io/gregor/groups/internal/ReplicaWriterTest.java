@@ -3,8 +3,8 @@ package io.gregor.groups.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.internal.replication.ReplicaWriter;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.resident.groups.ReplicaWriter;
 import io.gregor.internal.transactions.TransactionVerification.Verified;
 import io.gregor.testing.Fake;
 import java.time.Duration;

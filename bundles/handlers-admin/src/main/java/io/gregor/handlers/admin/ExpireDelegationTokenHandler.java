@@ -4,7 +4,7 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.broker.Forwarding;
-import io.gregor.internal.security.TokenRequests;
+import io.gregor.shared.security.TokenRequests;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ExpireDelegationTokenResponse;

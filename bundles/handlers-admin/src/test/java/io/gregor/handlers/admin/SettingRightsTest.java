@@ -2,9 +2,9 @@ package io.gregor.handlers.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.admin.SettingRights;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shared.admin.SettingRights;
 import io.gregor.testing.FakeLiveConfig;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** It is in this module because the fakes of a node's configuration are built on {@code internal-api}. */
+/** It is in this module because the fakes of a node's configuration are built on {@code shared}. */
 class SettingRightsTest {
     private static final String JAAS = "listener.name.client.plain.sasl.jaas.config";
     private static final String MAP = "listener.security.protocol.map";

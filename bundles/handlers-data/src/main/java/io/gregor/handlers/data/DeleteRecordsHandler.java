@@ -7,7 +7,7 @@ import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

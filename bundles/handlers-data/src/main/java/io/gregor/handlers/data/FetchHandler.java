@@ -15,7 +15,7 @@ import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.SessionFetch;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

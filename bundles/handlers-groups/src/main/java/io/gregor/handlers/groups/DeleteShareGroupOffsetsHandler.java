@@ -6,7 +6,7 @@ import io.gregor.api.ServesApi;
 import io.gregor.handlers.groups.internal.RebalanceProtocol;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;

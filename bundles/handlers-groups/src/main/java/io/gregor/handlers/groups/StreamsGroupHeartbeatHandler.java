@@ -9,7 +9,7 @@ import io.gregor.internal.broker.StreamsTopicCreation;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

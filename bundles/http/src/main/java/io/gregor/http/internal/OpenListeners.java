@@ -1,13 +1,13 @@
 package io.gregor.http.internal;
 
-import static io.gregor.internal.node.GregorConfigs.HTTP_LISTENERS_CONFIG;
+import static io.gregor.shared.keys.GregorConfigs.HTTP_LISTENERS_CONFIG;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.http.HttpAddresses;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.HttpAddresses;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;

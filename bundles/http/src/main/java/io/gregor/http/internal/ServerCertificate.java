@@ -2,9 +2,9 @@ package io.gregor.http.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.SecretValues;
-import io.gregor.internal.pem.PemSslEngineFactory;
-import io.gregor.internal.security.StoreStamp;
+import io.gregor.shared.pem.PemSslEngineFactory;
+import io.gregor.shared.pem.StoreStamp;
+import io.gregor.shared.secrets.SecretValues;
 import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.SSLEngine;

@@ -10,6 +10,6 @@ import java.util.Set;
  * @param after the new values, already validated as a whole
  * @param keys the part's keys that differ, and those set again for which {@link NodeReconfigurable#isReloadable} is true
  * @param isReplay whether the values are stored already (read at start-up, or changed through another node); limits on
- *     the size of a step, such as {@link ThreadCounts}, do not apply then
+ *     the size of a step, such as {@code ThreadCounts}, do not apply then
  */
 public record ConfigChange(NodeConfig before, NodeConfig after, Set<String> keys, boolean isReplay) {}

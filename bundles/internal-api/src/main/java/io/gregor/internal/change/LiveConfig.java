@@ -1,12 +1,9 @@
 package io.gregor.internal.change;
 
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.SecretKeys;
-import io.gregor.internal.node.SecretValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
@@ -129,24 +126,9 @@ public interface LiveConfig {
         /** In a long entry that was not applied, this key has the number of the keys that are left out. */
         public static final String MORE_KEYS = "(more keys)";
 
-        /** Returns the entry with its secret values hidden, also in the result. Earlier releases have kept some. */
-        public JournalEntry withoutSecrets() {
-            if (!isOfSettings && !source.equals(FROM_FILE)) {
-                return this;
-            }
-            // The words before the first colon or comma say whether it was applied.
-            String status = result.split("[:,]", 2)[0];
-            String reason = SecretValues.of(before, key -> false)
-                    .and(SecretValues.of(after, key -> false))
-                    .hiddenIn(result.substring(status.length()));
-            return new JournalEntry(
-                    number, timeMs, who, source, scope, shown(before), shown(after), status + reason, isOfSettings);
-        }
-
-        private static Map<String, String> shown(Map<String, String> values) {
-            Map<String, String> shown = new TreeMap<>(values);
-            shown.replaceAll((key, value) -> key.equals(MORE_KEYS) ? value : SecretKeys.shown(key, value));
-            return shown;
+        /** The same change with other texts. */
+        public JournalEntry with(Map<String, String> before, Map<String, String> after, String result) {
+            return new JournalEntry(number, timeMs, who, source, scope, before, after, result, isOfSettings);
         }
     }
 }

@@ -1,8 +1,6 @@
 /**
  * Dynamic configuration: the service that changes settings, the interface of the parts that apply them, and the
  * journal. Everything here runs on the reconfiguration thread unless it says otherwise.
- *
- * <p>Two classes are shared code: {@code PreparedChanges} combines changes, {@code ThreadCounts} checks pool sizes.
  */
 @Export
 @NullMarked

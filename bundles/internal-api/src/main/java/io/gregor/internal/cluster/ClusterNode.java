@@ -9,7 +9,7 @@ import java.util.Set;
  * @param id {@code node.id}
  * @param roles one or both
  * @param isLocal whether it is this node
- * @param isGregor whether it takes calls; see {@link GregorNodes}
+ * @param isGregor whether it takes calls; see {@code GregorNodes}
  * @param isFenced whether it is a fenced broker, or this broker before its registration is known; the metadata does
  *     not tell whether a controller runs
  */

@@ -1,7 +1,7 @@
 package io.gregor.internal.context;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.ManualBundles;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import java.lang.ref.WeakReference;
 import java.net.URLClassLoader;
 import java.util.Collections;

@@ -6,42 +6,36 @@ import io.gregor.internal.node.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what stopped components have left, until their successors take it. There is one for each node, and it lasts as
- * long as this bundle. Shared: any thread.
+ * Keeps what stopped components have left, until their successors take it. A service that lasts as long as this
+ * bundle. Shared: any thread.
  */
 public final class Handover {
-    /** That of this node. Outside a framework the node never runs, so nothing is left. */
-    public static final Handover NODE = new Handover();
-
     private static final Logger LOGGER = LoggerFactory.getLogger(Handover.class);
 
     /** By the name of the slot, oldest first. */
     @GuardedBy("this")
     private final Map<String, Left> left = new LinkedHashMap<>();
 
-    private volatile BooleanSupplier isNodeRunning = () -> false;
-    private volatile @Nullable BundleContext lasting;
-    private volatile @Nullable Consumer<String> onRefusal;
-
-    private volatile Overlap overlap = Overlap.NONE;
+    private final Map<String, LastingServices> services = new ConcurrentHashMap<>();
+    private final BooleanSupplier isNodeRunning;
+    private final BundleContext lasting;
+    private volatile @Nullable UpdateInProgress update;
 
     private record Left(Object state, Runnable close) {}
 
-    Handover() {}
-
-    void open(BooleanSupplier isRunning, @Nullable BundleContext context) {
-        isNodeRunning = isRunning;
-        lasting = context;
+    /** Starts empty. {@code lasting} is a context that outlives the components. */
+    public Handover(BooleanSupplier isNodeRunning, BundleContext lasting) {
+        this.isNodeRunning = isNodeRunning;
+        this.lasting = lasting;
     }
 
     /** The slot of a component of which the node has one. */
@@ -59,9 +53,14 @@ public final class Handover {
         return isNodeRunning.getAsBoolean();
     }
 
-    /** A context whose services stay registered when their component stops. Outside a framework, it is {@code own}. */
-    public BundleContext lasting(BundleContext own) {
-        return Objects.requireNonNullElse(lasting, own);
+    /** The services that stay registered for this owner. Each of its versions gets the same object. */
+    public LastingServices services(String owner) {
+        return services.computeIfAbsent(owner, name -> new LastingServices(lasting));
+    }
+
+    /** A context that stays valid when the caller's bundle stops. */
+    public BundleContext lasting() {
+        return lasting;
     }
 
     /** The names of the slots whose state nobody has taken, oldest first. */
@@ -69,37 +68,38 @@ public final class Handover {
         return List.copyOf(left.keySet());
     }
 
-    /** Sets who is told of {@link #refuses refusals} while new bundles are tried; null afterwards. */
-    public void onRefusal(@Nullable Consumer<String> listener) {
-        onRefusal = listener;
+    /** Lets the components that stop or start until {@link #end} know that this update is the cause. */
+    public void begin(UpdateInProgress next) {
+        update = next;
     }
 
-    /** Lets the components that stop or start from now on overlap; {@link Overlap#NONE} afterwards. */
-    public void overlap(Overlap next) {
-        overlap = next;
+    /** Ends what {@link #begin} has begun. The update ends its {@link Overlap} itself. */
+    public void end() {
+        update = null;
+    }
+
+    /** Whether an update stops and starts bundles with state now. */
+    public boolean isUpdating() {
+        return update != null;
     }
 
     /** That of a component that stops or starts now. */
     public Overlap overlap() {
-        return overlap;
-    }
-
-    /** Whether an update stops and starts bundles with state now. */
-    public boolean isTrying() {
-        return onRefusal != null;
+        UpdateInProgress now = update;
+        return now == null ? Overlap.NONE : now.overlap();
     }
 
     /**
      * Reports that a component cannot start.
      *
-     * @return true if new bundles are being tried, so that the previous ones come back; otherwise the caller ends the node
+     * @return true during an update, which brings the previous bundles back; otherwise the caller ends the node
      */
     public boolean refuses(String reason) {
-        Consumer<String> listener = onRefusal;
-        if (listener != null) {
-            listener.accept(reason);
+        UpdateInProgress now = update;
+        if (now != null) {
+            now.onRefusal().accept(reason);
         }
-        return listener != null;
+        return now != null;
     }
 
     synchronized Optional<Object> find(String name) {

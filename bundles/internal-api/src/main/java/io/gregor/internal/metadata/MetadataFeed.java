@@ -7,7 +7,7 @@ import org.apache.kafka.server.fault.FaultHandler;
 /**
  * The stream of metadata changes. A service of the metadata bundle. The metadata loader thread calls the publishers one
  * at a time, in the order of their installation. Each publisher first receives the whole image. Components use the feed
- * through {@link MetadataSubscription} or {@link PublisherInstallation}. Shared: any thread.
+ * through {@code MetadataSubscription} or {@code PublisherInstallation}. Shared: any thread.
  */
 public interface MetadataFeed {
     /** Installs a publisher. The future may complete before the publisher receives its first image. */

@@ -19,7 +19,7 @@ public interface ServedMetadata {
     MetadataImage image();
 
     /**
-     * Returns a future that completes when the image meets the condition; see {@link MetadataWaits#await}. It fails
+     * Returns a future that completes when the image meets the condition; see {@code MetadataWaits.await}. It fails
      * with a TimeoutException after {@code timeoutMs}. The condition may be tested on any thread and must not block.
      */
     CompletableFuture<Void> await(Predicate<MetadataImage> condition, long timeoutMs);

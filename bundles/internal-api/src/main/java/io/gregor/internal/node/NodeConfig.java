@@ -1,5 +1,6 @@
 package io.gregor.internal.node;
 
+import io.gregor.engine.coordinator.Assignors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

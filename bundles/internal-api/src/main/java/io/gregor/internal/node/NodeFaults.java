@@ -23,6 +23,13 @@ public interface NodeFaults {
      */
     void refuseStart(String message);
 
+    /**
+     * Tells the update in progress that a component cannot start, so that it brings the previous bundles back.
+     *
+     * @return false if there is no update; the caller then ends the node
+     */
+    boolean refusesUpdate(String reason);
+
     /** Stops the node cleanly, on another thread, with exit status 0. */
     void stop(String reason);
 }

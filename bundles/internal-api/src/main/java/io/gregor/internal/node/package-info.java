@@ -1,12 +1,6 @@
 /**
- * The node as other bundles see it.
- *
- * <p>Service interfaces and values: roles, configuration, identity, faults, log levels and readiness.
- *
- * <p>Shared classes, which any thread may call: {@link ServiceRegistrations} and {@link DeferredRegistration} register
- * services, {@link EngineThread} creates threads, {@link SecretKeys} and {@link SecretValues} hide secrets,
- * {@link ProviderReferences} keeps them out of public values. Only {@code DeferredRegistration} starts a thread itself.
- * No I/O belongs here.
+ * The node as other bundles see it: roles, configuration, identity, faults, log levels, readiness and the shares of
+ * the heap. {@link EngineThread} creates its threads. No I/O belongs here.
  */
 @Export
 @NullMarked

@@ -1,8 +1,6 @@
 /**
  * The services through which plugins, dispatch, node and shell exchange the serving states, metrics and classes of
- * plugin bundles. It also holds the shared classes {@code RankedServices}, {@code NamedService},
- * {@code DeployFolder} and {@code YammerViews}, which any thread may call. Deployment logic belongs in the
- * {@code plugins} bundle.
+ * plugin bundles. Deployment logic belongs in the {@code plugins} bundle.
  */
 @Export
 @NullMarked

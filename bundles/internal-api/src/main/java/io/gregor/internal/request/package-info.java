@@ -1,7 +1,6 @@
 /**
  * The seam between transport and dispatch: frames go in, responses come back. Also the quota and forwarding methods of
- * a request, for our own handlers. The one shared class is {@code AsyncResponses}, with which handlers respond when a
- * future completes.
+ * a request, for our own handlers.
  */
 @Export
 @NullMarked

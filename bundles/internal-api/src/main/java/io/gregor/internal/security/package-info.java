@@ -1,7 +1,6 @@
 /**
- * Security types that several bundles share: the certificates in use, the handover between SASL authenticators, the
- * spelling of hosts and principals in ACLs, foreign protocols, and the rules for delegation token requests ({@link TokenRequests}). The
- * protocols themselves belong in the security bundles.
+ * The certificates in use, the check of a listener, and the handover between SASL authenticators. The protocols
+ * themselves belong in the security bundles.
  */
 @Export
 @NullMarked

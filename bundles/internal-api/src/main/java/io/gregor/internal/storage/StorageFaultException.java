@@ -18,7 +18,7 @@ public final class StorageFaultException extends KafkaException {
         this.line = line;
     }
 
-    /** The fault of a file with unusable content, such as one for which {@link SmallFiles#damage} gives a reason. */
+    /** The fault of a file with unusable content, such as one for which {@code SmallFiles.damage} gives a reason. */
     public static StorageFaultException damaged(Path file, String damage, String remedy) {
         return new StorageFaultException("file is damaged: file=" + file + " " + damage + ": " + remedy);
     }

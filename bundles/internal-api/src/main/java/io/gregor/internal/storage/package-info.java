@@ -1,6 +1,5 @@
 /**
- * Service interfaces of the storage bundle: log directories, local logs and remote logs. Also the small classes that
- * several bundles share: {@link TopicDefaultKeys}, and the checks of disks and small files. Code that reads or writes
+ * Service interfaces of the storage bundle: log directories, local logs and remote logs. Code that reads or writes
  * logs does not belong here.
  */
 @Export

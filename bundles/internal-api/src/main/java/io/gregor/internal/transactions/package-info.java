@@ -1,7 +1,4 @@
-/**
- * The services of the transactions bundle: coordinator, markers and verification. Also the shared class
- * {@code TransactionPartition}, which maps a transactional id to its partition.
- */
+/** The services of the transactions bundle: coordinator, markers and verification. */
 @Export
 @NullMarked
 package io.gregor.internal.transactions;

@@ -4,24 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.node.ReadinessState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HandoverTest {
-    private final Handover handover = new Handover();
+    private boolean isRunning = true;
+    private final Handover handover = new Handover(() -> isRunning, null);
     private final Slot<ReadinessState> slot = handover.slot(ReadinessState.class);
     private final ReadinessState state = new ReadinessState(true, false);
     private final List<String> closed = new ArrayList<>();
-    private boolean isRunning = true;
-
-    @BeforeEach
-    void open() {
-        handover.open(() -> isRunning, null);
-    }
 
     @Test
     void aSuccessorThatFailsLeavesTheStateToThePreviousVersion() {
@@ -62,13 +57,27 @@ class HandoverTest {
     }
 
     @Test
-    void aRefusalEndsTheNodeUnlessNewBundlesAreTried() {
+    void aRefusalEndsTheNodeExceptDuringAnUpdate() {
         assertThat(handover.refuses("port in use")).isFalse();
 
-        handover.onRefusal(closed::add);
+        handover.begin(new UpdateInProgress(Overlap.NONE, closed::add));
 
         assertThat(handover.refuses("no state")).isTrue();
         assertThat(closed).containsExactly("no state");
+    }
+
+    @Test
+    void componentsOverlapOnlyWhileTheUpdateLasts() {
+        Overlap overlap = new Overlap();
+
+        handover.begin(new UpdateInProgress(overlap, closed::add));
+        assertThat(handover.isUpdating()).isTrue();
+        assertThat(handover.overlap()).isSameAs(overlap);
+
+        handover.end();
+        assertThat(handover.isUpdating()).isFalse();
+        assertThat(handover.overlap()).isSameAs(Overlap.NONE);
+        assertThat(handover.refuses("too late")).isFalse();
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.keys.InterBrokerKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.internal.handover.RaftState;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.storage.DiskAccess;
+import io.gregor.internal.resident.metadata.RaftState;
+import io.gregor.shared.disk.DiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.kafka.common.Uuid;

@@ -1,11 +1,11 @@
 package io.gregor.metadata.internal;
 
 import com.yammer.metrics.core.MetricsRegistry;
-import io.gregor.internal.handover.MetadataLoaderState;
 import io.gregor.internal.handover.Relay;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.metadata.MetadataHealth;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.resident.metadata.MetadataLoaderState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

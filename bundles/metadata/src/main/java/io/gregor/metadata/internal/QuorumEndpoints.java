@@ -1,7 +1,7 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.internal.handover.RaftState;
 import io.gregor.internal.handover.Relay;
+import io.gregor.internal.resident.metadata.RaftState;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.LinkedHashMap;

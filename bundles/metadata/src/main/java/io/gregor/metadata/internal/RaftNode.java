@@ -1,17 +1,17 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.internal.handover.RaftDriver;
-import io.gregor.internal.handover.RaftState;
+import io.gregor.engine.timer.TicklessTimer;
 import io.gregor.internal.handover.Relay;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.replication.TicklessTimer;
-import io.gregor.internal.storage.DiskAccess;
+import io.gregor.internal.resident.metadata.RaftDriver;
+import io.gregor.internal.resident.metadata.RaftState;
 import io.gregor.internal.storage.StorageFaultException;
 import io.gregor.metadata.internal.mistake.Member;
 import io.gregor.metadata.internal.mistake.OwnVote;
 import io.gregor.metadata.internal.mistake.WrongServers;
+import io.gregor.shared.disk.DiskAccess;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.gregor.metadata.internal;
 
 import io.gregor.api.Request;
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -1,7 +1,7 @@
 package io.gregor.metadata.internal;
 
 import io.gregor.internal.node.Role;
-import io.gregor.internal.security.StoreStamp;
+import io.gregor.shared.pem.StoreStamp;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,6 +1,6 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.internal.handover.RaftState;
+import io.gregor.internal.resident.metadata.RaftState;
 import io.gregor.testing.FakeNodeConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.gregor.prometheus.internal;
 
-import io.gregor.internal.transport.NetworkDomains;
+import io.gregor.shared.network.NetworkDomains;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.gregor.quotas.internal;
 
-import io.gregor.internal.handover.ClientQuotaLimits;
-import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.internal.resident.quotas.ClientQuotaLimits;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Map;

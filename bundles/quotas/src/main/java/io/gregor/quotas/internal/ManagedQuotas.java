@@ -1,8 +1,8 @@
 package io.gregor.quotas.internal;
 
+import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.quota.QuotaView;
-import io.gregor.internal.room.HeapShares;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gregor.quotas.internal;
 
 import io.gregor.internal.metadata.MetadataFeed;
-import io.gregor.internal.metadata.PublisherInstallation;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.metadata.PublisherInstallation;
 import org.apache.kafka.metadata.publisher.DynamicTopicClusterQuotaPublisher;
 import org.apache.kafka.server.quota.ClientQuotaType;
 import org.apache.kafka.server.quota.QuotaFactory.QuotaManagers;

@@ -1,8 +1,8 @@
 package io.gregor.quotas.internal;
 
-import io.gregor.internal.room.FullShareWarning;
-import io.gregor.internal.room.HeapShare;
-import io.gregor.internal.room.HeapShares;
+import io.gregor.internal.node.HeapShare;
+import io.gregor.internal.node.HeapShares;
+import io.gregor.shared.room.FullShareWarning;
 import java.util.Map;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.RequestContext;

@@ -1,6 +1,6 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.handover.ReplicasState;
+import io.gregor.internal.resident.replication.ReplicasState;
 import io.gregor.replication.internal.logdir.DirectoryMoves;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;

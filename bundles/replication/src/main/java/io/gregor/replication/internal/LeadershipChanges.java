@@ -1,8 +1,7 @@
 package io.gregor.replication.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.internal.handover.ReplicasState;
-import io.gregor.internal.metadata.MovedReplicas;
+import io.gregor.internal.resident.replication.ReplicasState;
 import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.replication.internal.fetcher.FetcherConfig;
 import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
@@ -12,6 +11,7 @@ import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.partition.ReplicaMetrics;
+import io.gregor.shared.metadata.MovedReplicas;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * leaders, then followers. Metadata changes, directory failures and new fetcher settings apply one at a
  * time. Shared: any thread.
  */
-final class LeadershipChanges implements AutoCloseable {
+final class LeadershipChanges {
     private static final Logger LOGGER = LoggerFactory.getLogger("state.change.logger");
 
     private final BrokerContext broker;
@@ -337,13 +337,12 @@ final class LeadershipChanges implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
+    void close(boolean isNodeRunning) {
         synchronized (lock) {
             fetchers.close();
         }
         if (remote != null) {
-            remote.close();
+            remote.close(isNodeRunning);
         }
     }
 

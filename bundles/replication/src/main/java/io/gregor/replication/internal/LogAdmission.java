@@ -1,6 +1,6 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.storage.LogRoom;
+import io.gregor.shared.room.LogRoom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

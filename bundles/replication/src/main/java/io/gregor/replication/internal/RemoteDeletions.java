@@ -1,6 +1,5 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.replication.internal.partition.BrokerContext;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * storage. It knows a partition only by its topic id, because the name may belong to a new topic by then. Shared: any
  * thread. The queue has one entry for each partition that waits.
  */
-final class RemoteDeletions implements AutoCloseable {
+final class RemoteDeletions {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.RemotePartitions");
     private static final long IDLE_S = 10;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
@@ -152,9 +151,8 @@ final class RemoteDeletions implements AutoCloseable {
     }
 
     /** When the node stops, interrupts a running deletion. Its remaining segments are orphaned in remote storage. */
-    @Override
-    public void close() {
-        if (Handover.NODE.isNodeRunning()) {
+    void close(boolean isNodeRunning) {
+        if (isNodeRunning) {
             deleter.shutdown(); // the manager stays, so the queued deletions go on
             return;
         }

@@ -1,6 +1,6 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.handover.ReplicasState;
+import io.gregor.internal.resident.replication.ReplicasState;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.Partitions;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * the deletion of segments follows later, in {@link RemoteDeletions}. Owned by the thread that holds the lock of
  * {@link LeadershipChanges}.
  */
-final class RemoteLogNotifier implements AutoCloseable {
+final class RemoteLogNotifier {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.replication.internal.RemotePartitions");
 
     /** How a topic uses remote storage. */
@@ -186,8 +186,7 @@ final class RemoteLogNotifier implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        deletions.close();
+    void close(boolean isNodeRunning) {
+        deletions.close(isNodeRunning);
     }
 }

@@ -1,6 +1,5 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.handover.ReplicasState;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.quota.ReplicationQuotas;
@@ -14,6 +13,7 @@ import io.gregor.internal.replication.Replicas.OffsetQuery;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.replication.Replicas.SessionFetch;
+import io.gregor.internal.resident.replication.ReplicasState;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.replication.internal.damage.SuspectReads;
@@ -30,7 +30,6 @@ import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.partition.Purgatories;
 import io.gregor.replication.internal.partition.ReplicaMetrics;
 import io.gregor.replication.internal.request.FetchReader;
-import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.request.FollowerFetches;
 import io.gregor.replication.internal.request.OffsetLookup;
 import io.gregor.replication.internal.request.PartitionQueries;
@@ -116,6 +115,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
             LeaderEndPoint.Factory leaders,
             Supplier<@Nullable ReplicationQuotas> quotas,
             Supplier<@Nullable ReplicaSelector> selectors,
+            FetchManager sessions,
             Time time) {
         this.metadata = metadata;
         AbstractKafkaConfig values = node.values();
@@ -158,7 +158,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         offsetLookup = new OffsetLookup(broker, partitions);
         deleter = new RecordDeleter(broker, partitions);
         queries = new PartitionQueries(broker, partitions);
-        sessions = FetchSessions.open(values, time);
+        this.sessions = sessions;
         checkpointIntervalMs = values.getLong(ReplicationConfigs.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS_CONFIG);
         failureWatch = logs.beforeFailure(changes::directoryFailed);
     }
@@ -238,12 +238,17 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     @Override
     public void close() {
+        close(false);
+    }
+
+    /** Like {@link #close()}. While the node runs, the queued deletions of remote segments go on. */
+    public void close(boolean isNodeRunning) {
         failureWatch.run();
         tasks.forEach(task -> task.cancel(false));
         isrUpdater.close();
         moves.close();
         assignments.close();
-        changes.close();
+        changes.close(isNodeRunning);
         broker.purgatories().close();
         highWatermarks.close();
         for (Partition partition : partitions.all()) {

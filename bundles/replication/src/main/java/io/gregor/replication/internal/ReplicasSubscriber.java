@@ -1,7 +1,7 @@
 package io.gregor.replication.internal;
 
-import io.gregor.internal.metadata.MetadataSubscriber;
 import io.gregor.replication.internal.status.ClusterReplicas;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataDelta;

@@ -9,8 +9,8 @@ import static io.gregor.replication.internal.TestRecords.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;
+import io.gregor.shared.recovery.IncompleteReplicasFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ class IncompleteLogsTest {
     @BeforeEach
     void start() throws Exception {
         directory = TestLogs.directory(home.resolve("logs0")).toPath();
-        new IncompleteReplicas(directory).update(List.of(new Replica(ORDERS, 1_000)), List.of());
+        IncompleteReplicasFile.read(directory).update(List.of(new Replica(ORDERS, 1_000)), List.of());
         broker = new TestBroker(home, 1, topic(ORDERS), partition(ORDERS, List.of(1, 2), List.of(1)));
     }
 
@@ -50,7 +50,7 @@ class IncompleteLogsTest {
     }
 
     private Collection<Replica> stored() {
-        return new IncompleteReplicas(directory).all();
+        return IncompleteReplicasFile.read(directory).all();
     }
 
     private void awaitReports(Uuid... directories) {

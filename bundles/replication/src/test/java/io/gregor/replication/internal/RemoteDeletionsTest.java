@@ -155,12 +155,15 @@ class RemoteDeletionsTest {
         Partition partition = broker.partition(NEW);
         broker.log(NEW).updateConfig(new LogConfig(ON));
 
-        try (RemoteLogNotifier successor =
-                new RemoteLogNotifier(partition.broker(), broker.remote().manager())) {
+        RemoteLogNotifier successor =
+                new RemoteLogNotifier(partition.broker(), broker.remote().manager());
+        try {
             successor.changed(List.of(partition));
             broker.tier(NEW, "x", "y");
             mayDelete.complete(null);
             PATIENTLY.until(() -> metadata.notifications.contains("stops t-0"));
+        } finally {
+            successor.close(false);
         }
 
         assertIsTieredAlone(NEW, 2);

@@ -11,7 +11,9 @@ import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.fetcher.LeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.request.FetchSessions;
 import io.gregor.replication.internal.status.ClusterReplicas;
+import io.gregor.shared.recovery.IncompleteReplicasFile;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import java.io.File;
@@ -104,7 +106,7 @@ final class TestBroker implements AutoCloseable {
         lines.put("log.dirs", directories.stream().map(File::getPath).collect(Collectors.joining(",")));
         NodeConfig config = FakeNodeConfig.of(lines);
         boolean isTiered = new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled();
-        incomplete = new IncompleteReplicas(config.metadataLogDir());
+        incomplete = IncompleteReplicasFile.read(config.metadataLogDir());
         stats = new BrokerTopicStats(isTiered);
         manager = TestLogs.manager(directories, metadata, scheduler, stats, failures, isTiered);
         MetadataDelta delta = delta(records);
@@ -123,6 +125,7 @@ final class TestBroker implements AutoCloseable {
                 (leader, fetcherId) -> Objects.requireNonNull(leaders).open(leader, fetcherId),
                 () -> quotas,
                 () -> selector,
+                FetchSessions.create(config.values(), clock),
                 clock);
         if (delta.topicsDelta() != null) {
             replicas.apply(delta.topicsDelta());

@@ -1,6 +1,5 @@
 package io.gregor.share.internal;
 
-import io.gregor.internal.handover.Handover;
 import org.apache.kafka.server.share.metrics.SharePartitionMetrics;
 
 /**
@@ -35,7 +34,7 @@ final class AcquisitionLockTimeoutHandler {
 
     /** While an update holds the requests, the acknowledgement may be among them. */
     private void expireInherited(AcquisitionLock lock) {
-        if (Handover.NODE.isTrying()) {
+        if (context.isUpdating().getAsBoolean()) {
             schedule(lock);
         } else {
             expire(lock);

@@ -1,6 +1,6 @@
 package io.gregor.share.internal;
 
-import io.gregor.internal.handover.ShareState;
+import io.gregor.internal.resident.share.ShareState;
 import java.util.function.LongFunction;
 import org.apache.kafka.server.share.fetch.RecordState;
 import org.jspecify.annotations.Nullable;

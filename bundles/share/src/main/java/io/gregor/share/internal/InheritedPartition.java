@@ -1,7 +1,7 @@
 package io.gregor.share.internal;
 
-import io.gregor.internal.handover.ShareState;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.resident.share.ShareState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gregor.share.internal;
 
 import com.yammer.metrics.core.Meter;
-import io.gregor.internal.replication.TicklessTimer;
+import io.gregor.engine.timer.TicklessTimer;
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;
 import java.util.ArrayList;
 import java.util.List;

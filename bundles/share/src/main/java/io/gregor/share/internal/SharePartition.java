@@ -1,7 +1,7 @@
 package io.gregor.share.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.internal.handover.ShareState;
+import io.gregor.internal.resident.share.ShareState;
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;
 import java.util.ArrayList;
 import java.util.List;

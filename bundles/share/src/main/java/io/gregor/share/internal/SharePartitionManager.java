@@ -1,7 +1,7 @@
 package io.gregor.share.internal;
 
 import com.yammer.metrics.core.Meter;
-import io.gregor.internal.handover.ShareState;
+import io.gregor.internal.resident.share.ShareState;
 import io.gregor.internal.share.SharePartitions;
 import io.gregor.internal.share.SharePartitions.SessionUpdate;
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;

@@ -1,12 +1,12 @@
 package io.gregor.share.internal;
 
-import io.gregor.internal.handover.ShareState;
+import io.gregor.engine.timer.TicklessTimer;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.metadata.BrokerClients;
-import io.gregor.internal.metadata.MetadataSubscriber;
-import io.gregor.internal.node.DeferredRegistration;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.replication.TicklessTimer;
+import io.gregor.internal.resident.share.ShareState;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigException;
@@ -33,6 +33,7 @@ import org.apache.kafka.storage.internals.log.LogConfig;
 public final class ShareParts implements AutoCloseable {
     /** The services of other bundles. {@code timer} is the common timer for share groups. */
     public record Services(
+            Handover handover,
             NodeConfig node,
             Replicas replicas,
             Persister persister,
@@ -68,6 +69,7 @@ public final class ShareParts implements AutoCloseable {
                 () -> shareVersion(services.metadata().features().finalizedFeatures()));
         partitions = new SharePartitionManager(
                 new ShareContext(
+                        services.handover()::isUpdating,
                         services.replicas(),
                         services.persister(),
                         settings,
@@ -94,8 +96,8 @@ public final class ShareParts implements AutoCloseable {
     }
 
     /** Closes the share partitions, and returns them with the sessions. {@link #close} must follow. */
-    public ShareState handOver(DeferredRegistration<ConnectionDisconnectListener> disconnections) {
-        return new ShareState(cache, disconnections, partitions.handOver());
+    public ShareState handOver() {
+        return new ShareState(cache, partitions.handOver());
     }
 
     /** The {@code share.version} among these finalized feature levels. */

@@ -75,6 +75,7 @@ final class ShareFixture {
         this.groups = new GroupConfigManager(
                 new GroupCoordinatorConfig(FakeNodeConfig.of().values()), config);
         this.context = new ShareContext(
+                () -> false,
                 replicas(),
                 persister(),
                 new ShareSettings(config, groups, () -> ShareVersion.SV_1),

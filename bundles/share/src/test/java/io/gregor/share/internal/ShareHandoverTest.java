@@ -2,7 +2,7 @@ package io.gregor.share.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.ShareState;
+import io.gregor.internal.resident.share.ShareState;
 import io.gregor.internal.share.SharePartitions.SessionUpdate;
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;
 import io.gregor.testing.Fake;
@@ -187,6 +187,7 @@ class ShareHandoverTest {
     private void start(List<ShareState.Partition> left) {
         ShareContext broker = fixture.context();
         ShareContext context = new ShareContext(
+                () -> false,
                 broker.replicas(),
                 broker.persister(),
                 fixture.settings(ShareVersion.SV_2),

@@ -104,6 +104,7 @@ class SharePartitionTest {
         ShareGroupConfig config = new ShareGroupConfig(node.values());
         groups = new GroupConfigManager(new GroupCoordinatorConfig(node.values()), config);
         ShareContext context = new ShareContext(
+                () -> false,
                 replicas,
                 persister,
                 new ShareSettings(config, groups, () -> ShareVersion.SV_2),

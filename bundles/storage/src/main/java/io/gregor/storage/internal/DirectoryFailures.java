@@ -1,9 +1,11 @@
 package io.gregor.storage.internal;
 
-import io.gregor.internal.logs.ExplainingFailureChannel;
+import io.gregor.engine.log.RecordingFailureChannel;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.disk.DiskAccess;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -20,14 +22,14 @@ import org.slf4j.LoggerFactory;
 final class DirectoryFailures implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DirectoryFailures.class);
 
-    private final ExplainingFailureChannel channel;
+    private final RecordingFailureChannel channel;
     private final LogManager manager;
     private final Consumer<String> onAllFailed;
     private final List<Consumer<String>> takeOffline = new CopyOnWriteArrayList<>();
     private final List<Consumer<Uuid>> listeners = new CopyOnWriteArrayList<>();
     private final Thread thread = EngineThread.daemon("LogDirFailureHandler", this::handleAll);
 
-    DirectoryFailures(ExplainingFailureChannel channel, LogManager manager, Consumer<String> onAllFailed) {
+    DirectoryFailures(RecordingFailureChannel channel, LogManager manager, Consumer<String> onAllFailed) {
         this.channel = channel;
         this.manager = manager;
         this.onAllFailed = onAllFailed;
@@ -53,7 +55,7 @@ final class DirectoryFailures implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 String directory = channel.takeNextOfflineLogDir();
-                handle(directory, channel.explain(directory));
+                handle(directory, explain(directory));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -73,9 +75,13 @@ final class DirectoryFailures implements AutoCloseable {
         for (File directory : List.copyOf(manager.liveLogDirs())) {
             String path = directory.getAbsolutePath();
             if (channel.hasOfflineLogDir(path)) {
-                failAtStartup(path, channel.explain(path));
+                failAtStartup(path, explain(path));
             }
         }
+    }
+
+    private StorageFaultException explain(String directory) {
+        return DiskAccess.explain(Path.of(directory), channel.fault(directory));
     }
 
     private void handle(String directory, StorageFaultException fault) {

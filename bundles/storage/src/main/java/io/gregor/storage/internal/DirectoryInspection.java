@@ -1,8 +1,8 @@
 package io.gregor.storage.internal;
 
-import io.gregor.internal.storage.DiskAccess;
-import io.gregor.internal.storage.SmallFiles;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.disk.DiskAccess;
+import io.gregor.shared.disk.SmallFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

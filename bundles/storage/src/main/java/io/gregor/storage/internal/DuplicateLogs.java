@@ -1,6 +1,6 @@
 package io.gregor.storage.internal;
 
-import io.gregor.internal.storage.DiskAccess;
+import io.gregor.shared.disk.DiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

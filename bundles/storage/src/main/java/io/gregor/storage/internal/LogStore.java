@@ -1,17 +1,18 @@
 package io.gregor.storage.internal;
 
+import io.gregor.engine.log.FilteredDirectory;
 import io.gregor.internal.change.NodeReconfigurable;
-import io.gregor.internal.handover.LogsState;
-import io.gregor.internal.logs.FilteredDirectory;
-import io.gregor.internal.logs.LogManagerParts;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.resident.storage.LogManagerParts;
+import io.gregor.internal.resident.storage.LogsState;
 import io.gregor.internal.storage.DirectoryRow;
-import io.gregor.internal.storage.DiskAccess;
 import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.disk.DiskAccess;
+import io.gregor.shared.recovery.IncompleteReplicasFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     private final int nodeId;
     private final boolean remoteStorage;
     private final LogManagerParts parts;
-    private final IncompleteReplicas incomplete;
+    private final IncompleteReplicasFile incomplete;
     private final DirectoryFailures failures;
     private final LogManager manager;
     private final CordonedDirectories cordoned;
@@ -80,7 +81,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
         remoteStorage = new RemoteLogManagerConfig(node.values()).isRemoteStorageSystemEnabled();
         parts = state.parts();
         manager = state.manager();
-        incomplete = state.incomplete();
+        incomplete = new IncompleteReplicasFile(node.metadataLogDir(), state.incomplete());
         previousBrokerEpoch = state.previousBrokerEpoch();
         brokerEpoch = state.brokerEpoch();
         isLoaded = isInherited;
@@ -92,14 +93,14 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
 
     private static LogsState opened(NodeConfig node, NodeIdentity identity, ConfigRepository configs, Time time)
             throws IOException {
-        IncompleteReplicas incomplete = new IncompleteReplicas(node.metadataLogDir());
+        IncompleteReplicasFile incomplete = IncompleteReplicasFile.read(node.metadataLogDir());
         LogManagerParts parts = LogManagerParts.of(node);
         LogManager manager = parts.open(node, identity, configs, time);
         // Loading the logs deletes these files, and can begin before the broker registers.
         return new LogsState(
                 parts,
                 manager,
-                incomplete,
+                incomplete.content(),
                 manager.readBrokerEpochFromCleanShutdownFiles(),
                 -1,
                 node,
@@ -114,7 +115,8 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     /** Stops handling directory failures, and returns what a successor needs. {@link #close} may still follow. */
     public LogsState leave(MetadataImage applied) {
         failures.close();
-        return new LogsState(parts, manager, incomplete, previousBrokerEpoch, brokerEpoch, settings.current(), applied);
+        return new LogsState(
+                parts, manager, incomplete.content(), previousBrokerEpoch, brokerEpoch, settings.current(), applied);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.gregor.storage.internal;
 
-import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;

@@ -1,11 +1,11 @@
 package io.gregor.storage.internal;
 
-import io.gregor.internal.handover.RemoteLogsState;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.registration.AdvertisedListeners;
+import io.gregor.internal.resident.storage.RemoteLogsState;
 import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.internal.transport.BoundListeners;
+import io.gregor.shared.registration.AdvertisedListeners;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.kafka.common.Endpoint;

@@ -1,7 +1,7 @@
 package io.gregor.storage.internal;
 
-import io.gregor.internal.storage.DiskAccess;
-import io.gregor.internal.storage.SmallFiles;
+import io.gregor.shared.disk.DiskAccess;
+import io.gregor.shared.disk.SmallFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.gregor.internal.storage.SmallFiles;
+import io.gregor.shared.disk.SmallFiles;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

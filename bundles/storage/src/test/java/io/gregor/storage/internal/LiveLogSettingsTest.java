@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.engine.log.DormantLogCleaner;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.logs.DormantLogCleaner;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

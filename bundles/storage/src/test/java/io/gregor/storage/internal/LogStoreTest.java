@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.internal.logs.DormantLogCleaner;
+import io.gregor.engine.log.DormantLogCleaner;
 import io.gregor.internal.storage.DirectoryRow;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.gregor.storage.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;
+import io.gregor.shared.recovery.IncompleteReplicasFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ class LossSurveyTest extends LogsFixture {
     @Test
     void aWholeLogLeavesNoFile() throws Exception {
         assertThat(incompleteAtStart()).isEmpty();
-        assertThat(logs.path(0).resolve(IncompleteReplicas.FILE_NAME)).doesNotExist();
+        assertThat(logs.path(0).resolve(IncompleteReplicasFile.FILE_NAME)).doesNotExist();
     }
 
     @Test
@@ -81,7 +81,7 @@ class LossSurveyTest extends LogsFixture {
         Files.move(backup, folder);
 
         assertThat(incompleteAtStart()).isEmpty();
-        assertThat(logs.path(0).resolve(IncompleteReplicas.FILE_NAME)).doesNotExist();
+        assertThat(logs.path(0).resolve(IncompleteReplicasFile.FILE_NAME)).doesNotExist();
     }
 
     @Test
@@ -100,7 +100,7 @@ class LossSurveyTest extends LogsFixture {
     @Test
     void anUnfinishedCopyStaysIncompleteBeyondItsEarlierEnd() throws Exception {
         Replica copy = new Replica(ORDERS, Replica.COPYING);
-        new IncompleteReplicas(logs.path(0)).update(List.of(copy), List.of());
+        IncompleteReplicasFile.read(logs.path(0)).update(List.of(copy), List.of());
 
         assertThat(incompleteAtStart()).containsExactly(copy);
     }
@@ -175,9 +175,9 @@ class LossSurveyTest extends LogsFixture {
 
     @Test
     void aDamagedListIsNotTakenForAnEmptyOne() throws Exception {
-        Files.writeString(logs.path(0).resolve(IncompleteReplicas.FILE_NAME), "0\n1\norders");
+        Files.writeString(logs.path(0).resolve(IncompleteReplicasFile.FILE_NAME), "0\n1\norders");
 
         assertThatThrownBy(() -> logs.open(2, Map.of()))
-                .hasMessageContainingAll("file is damaged", IncompleteReplicas.FILE_NAME, "can lead");
+                .hasMessageContainingAll("file is damaged", IncompleteReplicasFile.FILE_NAME, "can lead");
     }
 }

@@ -1,6 +1,6 @@
 package io.gregor.telemetry.internal;
 
-import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.Properties;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.config.ConfigResource;

@@ -1,10 +1,10 @@
 package io.gregor.transactions.internal;
 
+import io.gregor.engine.coordinator.CoordinatorLedger;
 import io.gregor.internal.node.EngineThread;
-import io.gregor.internal.replication.CoordinatorLogLoader;
-import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
-import io.gregor.internal.room.CoordinatorLedger;
+import io.gregor.internal.resident.coordinator.CoordinatorLogLoader;
+import io.gregor.internal.resident.coordinator.CoordinatorWriter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalInt;

@@ -1,7 +1,7 @@
 package io.gregor.transactions.internal;
 
-import io.gregor.internal.handover.TransactionsState;
-import io.gregor.internal.metadata.CoordinatorSubscriber.Coordinator;
+import io.gregor.internal.metadata.Coordinator;
+import io.gregor.internal.resident.transactions.TransactionsState;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,6 +1,6 @@
 package io.gregor.transactions.internal;
 
-import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Node;

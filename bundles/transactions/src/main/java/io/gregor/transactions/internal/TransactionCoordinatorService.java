@@ -2,8 +2,8 @@ package io.gregor.transactions.internal;
 
 import static java.util.stream.Collectors.toMap;
 
-import io.gregor.internal.room.CoordinatorRoom;
 import io.gregor.internal.transactions.TransactionCoordinator;
+import io.gregor.shared.coordinator.CoordinatorRoom;
 import io.gregor.transactions.internal.TransactionListings.Filter;
 import java.util.Collection;
 import java.util.List;

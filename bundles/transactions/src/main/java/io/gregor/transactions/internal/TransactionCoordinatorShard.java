@@ -1,6 +1,6 @@
 package io.gregor.transactions.internal;
 
-import io.gregor.internal.handover.TransactionsState;
+import io.gregor.internal.resident.transactions.TransactionsState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

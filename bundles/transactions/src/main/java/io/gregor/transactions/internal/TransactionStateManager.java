@@ -1,8 +1,7 @@
 package io.gregor.transactions.internal;
 
-import io.gregor.internal.handover.TransactionsState;
-import io.gregor.internal.metadata.CoordinatorSubscriber;
-import io.gregor.internal.transactions.TransactionPartition;
+import io.gregor.internal.metadata.Coordinator;
+import io.gregor.internal.resident.transactions.TransactionsState;
 import io.gregor.transactions.internal.MarkerSender.Completion;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * the coordinator runtime. Sends a transaction's markers once its prepare record is committed, or when it finds that
  * record while loading a partition. Shared: any thread.
  */
-public final class TransactionStateManager implements CoordinatorSubscriber.Coordinator {
+public final class TransactionStateManager implements Coordinator {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transactions.internal.HostedTransactions");
 
     private final CoordinatorRuntime<TransactionCoordinatorShard, TransactionRecord> runtime;

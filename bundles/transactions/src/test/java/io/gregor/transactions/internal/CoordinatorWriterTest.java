@@ -3,8 +3,8 @@ package io.gregor.transactions.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.internal.replication.CoordinatorWriter;
 import io.gregor.internal.replication.Replicas;
+import io.gregor.internal.resident.coordinator.CoordinatorWriter;
 import io.gregor.testing.Fake;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.gregor.transactions.internal;
 
-import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionRecord;

@@ -2,8 +2,8 @@ package io.gregor.transactions.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.TransactionsState;
-import io.gregor.internal.metadata.CoordinatorSubscriber.Coordinator;
+import io.gregor.internal.metadata.Coordinator;
+import io.gregor.internal.resident.transactions.TransactionsState;
 import io.gregor.testing.Fake;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.gregor.dispatch.internal.authorization;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.internal.plugin.RankedServices;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.shared.services.RankedServices;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gregor.dispatch.internal.authorization;
 
-import io.gregor.internal.handover.AuthorizersState.Metered;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.dispatch.AuthorizersState.Metered;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.gregor.dispatch.internal.authorization;
 
-import io.gregor.internal.handover.AuthorizersState;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
-import io.gregor.internal.plugin.NamedService;
+import io.gregor.internal.resident.dispatch.AuthorizersState;
+import io.gregor.shared.plugin.NamedService;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -42,18 +42,21 @@ public final class Authorizers {
     private final AuthorizerChoice choice;
     private final BooleanSupplier isNodeStopping;
     private final AuthorizerMetrics authorizerMetrics;
-    private final Slot<AuthorizersState> slot = Handover.NODE.slot(AuthorizersState.class);
-    private final AuthorizersState state = slot.left().orElseGet(AuthorizersState::empty);
+    private final Slot<AuthorizersState> slot;
+    private final AuthorizersState state;
     private final Set<Authorizer> inherited =
             Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
     private volatile boolean hasLeft;
 
     private Authorizers(
+            Slot<AuthorizersState> slot,
             NodeConfig config,
             NodeServerInfo server,
             Authorizer closed,
             Metrics metrics,
             BooleanSupplier isNodeStopping) {
+        this.slot = slot;
+        this.state = slot.left().orElseGet(AuthorizersState::empty);
         this.config = config;
         this.isNodeStopping = isNodeStopping;
         this.server = server;
@@ -69,13 +72,19 @@ public final class Authorizers {
 
     /** Creates the node's instance, without an authorizer. */
     public static Authorizers of(
+            Handover handover,
             NodeConfig config,
             NodeIdentity identity,
             NodeFaults faults,
             Metrics metrics,
             BooleanSupplier isNodeStopping) {
         return new Authorizers(
-                config, NodeServerInfo.of(config, identity), superUsersOnly(config, faults), metrics, isNodeStopping);
+                handover.slot(AuthorizersState.class),
+                config,
+                NodeServerInfo.of(config, identity),
+                superUsersOnly(config, faults),
+                metrics,
+                isNodeStopping);
     }
 
     private static Authorizer superUsersOnly(NodeConfig config, NodeFaults faults) {

@@ -1,6 +1,6 @@
 package io.gregor.dispatch.internal.authorization;
 
-import io.gregor.internal.security.PrincipalSpelling;
+import io.gregor.shared.security.PrincipalSpelling;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.gregor.api.RequestHandler;
 import io.gregor.dispatch.internal.request.NewApiKeys;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.ServedApis;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gregor.dispatch.internal.jmx;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.internal.plugin.YammerViews;
+import io.gregor.engine.metrics.YammerViews;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;

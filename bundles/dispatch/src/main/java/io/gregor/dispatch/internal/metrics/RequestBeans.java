@@ -5,7 +5,7 @@ import io.gregor.dispatch.internal.jmx.Beans;
 import io.gregor.dispatch.internal.jmx.DecayingRate;
 import io.gregor.dispatch.internal.jmx.HistogramBean;
 import io.gregor.dispatch.internal.jmx.RateBean;
-import io.gregor.internal.transport.NetworkDomains;
+import io.gregor.shared.network.NetworkDomains;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.gregor.dispatch.internal.request;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;

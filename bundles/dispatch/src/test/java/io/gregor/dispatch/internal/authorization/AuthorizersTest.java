@@ -9,6 +9,7 @@ import io.gregor.internal.plugin.ServingState;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.FakeReference;
+import io.gregor.testing.Handovers;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -302,7 +303,13 @@ class AuthorizersTest {
             refusals.add((String) arguments[0]);
             return null;
         });
-        return Authorizers.of(FakeNodeConfig.of(all), FakeNodeConfig.IDENTITY, faults, metrics, () -> isNodeStopping);
+        return Authorizers.of(
+                Handovers.ofStoppingNode(),
+                FakeNodeConfig.of(all),
+                FakeNodeConfig.IDENTITY,
+                faults,
+                metrics,
+                () -> isNodeStopping);
     }
 
     private static ServiceReference<Authorizer> reference(long id) {

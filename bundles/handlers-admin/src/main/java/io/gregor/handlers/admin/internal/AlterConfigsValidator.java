@@ -1,6 +1,6 @@
 package io.gregor.handlers.admin.internal;
 
-import io.gregor.internal.admin.SettingChange;
+import io.gregor.shared.admin.SettingChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

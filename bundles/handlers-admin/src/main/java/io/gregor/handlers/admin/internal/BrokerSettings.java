@@ -1,8 +1,8 @@
 package io.gregor.handlers.admin.internal;
 
 import io.gregor.internal.change.LiveConfig;
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.gregor.handlers.admin.internal;
 
 import io.gregor.api.Request;
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.security.AclHosts;
+import io.gregor.shared.security.AclHosts;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gregor.handlers.admin.internal;
 
-import io.gregor.internal.admin.ProposedValues;
-import io.gregor.internal.admin.SettingChange;
+import io.gregor.shared.admin.ProposedValues;
+import io.gregor.shared.admin.SettingChange;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

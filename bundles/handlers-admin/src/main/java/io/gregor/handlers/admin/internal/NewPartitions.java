@@ -1,7 +1,7 @@
 package io.gregor.handlers.admin.internal;
 
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.storage.LogRoom;
+import io.gregor.shared.room.LogRoom;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

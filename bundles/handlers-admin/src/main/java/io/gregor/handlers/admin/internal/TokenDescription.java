@@ -2,7 +2,7 @@ package io.gregor.handlers.admin.internal;
 
 import io.gregor.api.Request;
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.security.TokenRequests;
+import io.gregor.shared.security.TokenRequests;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;

@@ -3,7 +3,7 @@ package io.gregor.handlers.admin.internal;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.internal.storage.LogRoom;
+import io.gregor.shared.room.LogRoom;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeRequest;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.gregor.handlers.groups.internal;
 
 import io.gregor.api.Request;
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.request.AsyncResponses;
+import io.gregor.shared.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Proposal;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

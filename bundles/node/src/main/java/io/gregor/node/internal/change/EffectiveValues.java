@@ -2,14 +2,14 @@ package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
-import io.gregor.internal.handover.LiveConfigState;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.ProviderReferences;
+import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.ConfigParser;
-import io.gregor.node.internal.config.ConfigVariables;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.KnownKeys;
+import io.gregor.node.internal.config.ProviderResolver;
 import io.gregor.node.internal.config.Settings;
+import io.gregor.shared.secrets.ProviderReferences;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -145,7 +145,7 @@ final class EffectiveValues {
                 .ifPresent(reason -> {
                     throw new ConfigException(reason);
                 });
-        if (proposal.values().values().stream().anyMatch(value -> value != null && ConfigVariables.areIn(value))) {
+        if (proposal.values().values().stream().anyMatch(value -> value != null && ProviderResolver.areIn(value))) {
             layers.lookUpAgain();
         }
         StoredValues wanted = applied.with(proposal.scope(), proposal.values());

@@ -1,6 +1,6 @@
 package io.gregor.node.internal.change;
 
-import io.gregor.internal.change.PreparedChanges;
+import io.gregor.shared.change.PreparedChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.node.InterBrokerKeys;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.config.ValueRefusal;
+import io.gregor.shared.keys.InterBrokerKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

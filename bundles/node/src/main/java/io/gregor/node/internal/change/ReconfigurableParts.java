@@ -1,8 +1,8 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.NodeReconfigurable;
-import io.gregor.internal.change.PreparedChanges;
-import io.gregor.internal.handover.LiveConfigState;
+import io.gregor.internal.resident.node.LiveConfigState;
+import io.gregor.shared.change.PreparedChanges;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.LiveConfig.Store;
 import io.gregor.internal.change.NodeReconfigurable;
-import io.gregor.internal.handover.LiveConfigState;
+import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.change.PendingChange.State;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.KnownKeys;

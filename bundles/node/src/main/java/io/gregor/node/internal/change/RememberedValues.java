@@ -1,8 +1,8 @@
 package io.gregor.node.internal.change;
 
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.keys.GregorConfigs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.SecretKeys;
 import io.gregor.node.internal.config.Settings;
+import io.gregor.shared.secrets.SecretKeys;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,7 +1,7 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.handover.LiveConfigState;
+import io.gregor.internal.resident.node.LiveConfigState;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.node.InternalTopic;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.keys.InternalTopic;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.Set;
 import org.apache.kafka.common.config.types.Password;
 
@@ -28,7 +28,7 @@ public final class ClusterSecretRule {
         for (String key : dynamicKeys) {
             String value = resolved.values().getOrDefault(key, "");
             if (resolved.providedKeys().contains(key)
-                    && (value.contains(secret.value()) || value.contains(KEY) || ConfigVariables.areIn(value))) {
+                    && (value.contains(secret.value()) || value.contains(KEY) || ProviderResolver.areIn(value))) {
                 throw resolved.refusal(
                         key, "", "must not resolve to " + KEY + " or to another variable: refer to a value of its own");
             }

@@ -1,6 +1,6 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.shared.properties.DeployFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.node.Assignors;
+import io.gregor.engine.coordinator.Assignors;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.pem.PemSslEngineFactory;
+import io.gregor.shared.pem.PemSslEngineFactory;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.node.Assignors;
+import io.gregor.engine.coordinator.Assignors;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.gregor.node.internal.config;
 
 import io.gregor.internal.node.Role;
-import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.shared.properties.DeployFolder;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.Endpoint;

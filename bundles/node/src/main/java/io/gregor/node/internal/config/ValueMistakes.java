@@ -1,7 +1,7 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.config.Assignment;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.internal.node.Assignment;
+import io.gregor.shared.secrets.SecretKeys;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

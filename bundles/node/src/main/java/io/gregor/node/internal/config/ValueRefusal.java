@@ -1,8 +1,8 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.config.Assignment;
-import io.gregor.internal.node.GregorConfigs;
-import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.internal.node.Assignment;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.properties.DeployFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gregor.node.internal.start;
 
-import io.gregor.internal.node.SecretValues;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.secrets.SecretValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

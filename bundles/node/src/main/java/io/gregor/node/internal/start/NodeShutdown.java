@@ -1,11 +1,11 @@
 package io.gregor.node.internal.start;
 
-import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.NodeState;
 import io.gregor.internal.node.NodeFaults;
-import io.gregor.internal.node.SecretValues;
+import io.gregor.internal.resident.node.NodeState;
+import io.gregor.shared.secrets.SecretValues;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import org.apache.kafka.server.fault.FaultHandler;
 import org.apache.kafka.server.fault.FaultHandlerException;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +24,12 @@ final class NodeShutdown implements NodeFaults {
 
     private final ObjIntConsumer<String> exit;
     private final NodeState.Faults state;
+    private final Predicate<String> refusesUpdate;
     private volatile SecretValues secrets = SecretValues.NONE;
     private volatile FaultLine line = FaultLine.WITHOUT_SETTINGS;
 
-    NodeShutdown(ObjIntConsumer<String> exit, NodeState.Faults state) {
+    NodeShutdown(ObjIntConsumer<String> exit, NodeState.Faults state, Predicate<String> refusesUpdate) {
+        this.refusesUpdate = refusesUpdate;
         this.exit = exit;
         this.state = state;
     }
@@ -78,11 +80,16 @@ final class NodeShutdown implements NodeFaults {
 
     @Override
     public void refuseStart(String message) {
-        if (Handover.NODE.refuses(secrets.hiddenIn(message))) {
+        if (refusesUpdate(secrets.hiddenIn(message))) {
             return;
         }
         REFUSALS.atLevel(state.isEnding().get() ? Level.DEBUG : Level.ERROR).log("{}", secrets.hiddenIn(message));
         end(message, 1);
+    }
+
+    @Override
+    public boolean refusesUpdate(String reason) {
+        return refusesUpdate.test(reason);
     }
 
     /** Shuts down after an unexpected exception during the start, or a failure that the launcher has seen. */

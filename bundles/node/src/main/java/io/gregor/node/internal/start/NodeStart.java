@@ -1,16 +1,16 @@
 package io.gregor.node.internal.start;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.NodeState;
-import io.gregor.internal.handover.Relay;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.plugin.PluginClasses;
-import io.gregor.internal.room.HeapBounds;
-import io.gregor.internal.room.HeapShares;
+import io.gregor.internal.resident.node.HeapBounds;
+import io.gregor.internal.resident.node.NodeState;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
@@ -21,15 +21,12 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Stream;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.server.log.remote.storage.RemoteLogManagerConfig;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +34,6 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
-import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,19 +55,25 @@ public final class NodeStart implements Runnable, AutoCloseable {
     private final NodeShutdown shutdown;
     private final long startedNs = System.nanoTime();
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
-    private final Slot<NodeState> slot = Handover.NODE.slot(NodeState.class);
-    private final Map<Class<?>, ServiceRegistration<?>> services = new HashMap<>();
+    private final Slot<NodeState> slot;
+    private final LastingServices lasting;
     private @Nullable NodeState state;
 
     /** Starts nothing until {@link #run} is called. */
     public NodeStart(
-            BundleContext context, ConfigurationAdmin admin, PluginClasses classes, ObjIntConsumer<String> exit) {
+            BundleContext context,
+            Handover handover,
+            ConfigurationAdmin admin,
+            PluginClasses classes,
+            ObjIntConsumer<String> exit) {
         this.context = context;
         this.framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
         this.classes = classes;
         this.admin = admin;
-        this.shutdown =
-                new NodeShutdown(exit, slot.left().map(NodeState::faults).orElseGet(NodeState.Faults::none));
+        this.slot = handover.slot(NodeState.class);
+        this.lasting = handover.services("node");
+        this.shutdown = new NodeShutdown(
+                exit, slot.left().map(NodeState::faults).orElseGet(NodeState.Faults::none), handover::refuses);
     }
 
     @Override
@@ -83,7 +85,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
         } catch (InvalidSettingsException refused) {
             shutdown.refuseStart(String.valueOf(refused.getMessage()));
         } catch (Throwable fault) {
-            if (!Handover.NODE.refuses(
+            if (!shutdown.refusesUpdate(
                     "the node bundle cannot start: " + fault.getClass().getName())) {
                 shutdown.fail("the node cannot start", fault);
             }
@@ -93,7 +95,8 @@ public final class NodeStart implements Runnable, AutoCloseable {
     private NodeState start() throws IOException {
         Queue<Runnable> hooks = new ConcurrentLinkedQueue<>();
         NodeState.Faults faults = handleFaults(hooks);
-        register(NodeFaults.class, faults, Map.of());
+        undo.push(lasting); // for a start that fails
+        lasting.register(NodeFaults.class, faults, Map.of());
 
         Settings typed = settings();
         shutdown.hide(typed.secrets());
@@ -107,19 +110,19 @@ public final class NodeStart implements Runnable, AutoCloseable {
                 config.home());
         explainWith(settings, config);
         context.registerService(Settings.class, settings, null);
-        Relay<NodeConfig> lasting = Relay.of(NodeConfig.class, config);
-        register(NodeConfig.class, lasting.proxy(), Map.of(STARTED_NS, startedNs));
+        lasting.offer(NodeConfig.class, config, Map.of(STARTED_NS, startedNs));
 
         NodeIdentity identity = LogDirectories.open(config, settings, WaitingNodes::find);
-        register(NodeIdentity.class, identity, Map.of());
+        lasting.register(NodeIdentity.class, identity, Map.of());
 
         HeapBounds bounds = new HeapBounds(config.values());
-        register(HeapBounds.class, bounds, Map.of());
-        register(HeapShares.class, bounds, Map.of());
+        lasting.register(HeapBounds.class, bounds, Map.of());
+        lasting.register(HeapShares.class, bounds, Map.of());
 
         NodeMetrics metrics = NodeMetrics.open(config, identity.clusterId(), shutdown);
         undo.push(metrics);
-        register(Metrics.class, metrics.registry(), Map.of());
+        lasting.register(Metrics.class, metrics.registry(), Map.of());
+        undo.push(lasting); // their users stop before the metrics close
         ServerGauges.register(config.roles(), identity.clusterId());
 
         boolean isRemoteStorageOn = new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled();
@@ -129,8 +132,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
                 config.nodeId(),
                 config.roles(),
                 identity.clusterId());
-        return new NodeState(
-                settings.state(), lasting, faults, identity, metrics.registry(), Map.copyOf(services), hooks);
+        return new NodeState(settings.state(), faults, identity, metrics.registry(), hooks);
     }
 
     /** Parses the settings of the start again, and takes over the steps that a predecessor has done. */
@@ -140,13 +142,10 @@ public final class NodeStart implements Runnable, AutoCloseable {
         NodeConfig config = EngineThread.call(classes.loader(), () -> ConfigParser.readAgain(settings, home()));
         EngineThread.run(classes.loader(), config::assignors);
         explainWith(settings, config);
-        left.config().to(config);
+        lasting.renew(NodeConfig.class, config);
         handleFaults(left.exitHooks());
-        Stream.of(NodeFaults.class, NodeConfig.class, NodeIdentity.class, HeapBounds.class, HeapShares.class)
-                .forEach(
-                        type -> undo.push(Objects.requireNonNull(left.services().get(type))::unregister));
         undo.push(new NodeMetrics(left.metrics(), Integer.toString(config.nodeId())));
-        undo.push(Objects.requireNonNull(left.services().get(Metrics.class))::unregister);
+        undo.push(lasting);
         undo.push(new RoleConfigurations(admin));
         context.registerService(Settings.class, settings, null);
         return left;
@@ -196,13 +195,6 @@ public final class NodeStart implements Runnable, AutoCloseable {
     private Path home() {
         String home = context.getProperty("gregor.home");
         return Path.of(home == null ? "" : home).toAbsolutePath().normalize();
-    }
-
-    private <T> void register(Class<T> type, T service, Map<String, Object> properties) {
-        ServiceRegistration<T> registration =
-                Handover.NODE.lasting(context).registerService(type, service, FrameworkUtil.asDictionary(properties));
-        services.put(type, registration);
-        undo.push(registration::unregister);
     }
 
     /** Leaves the steps to a successor, or undoes them in reverse order. */

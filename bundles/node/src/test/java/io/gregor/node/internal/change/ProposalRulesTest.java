@@ -3,8 +3,8 @@ package io.gregor.node.internal.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.node.internal.config.NodeFile;
+import io.gregor.shared.keys.GregorConfigs;
 import java.nio.file.Path;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;

@@ -2,7 +2,7 @@ package io.gregor.node.internal.config;
 
 import static io.gregor.testing.Growth.RUN;
 
-import io.gregor.internal.node.SecretValues;
+import io.gregor.shared.secrets.SecretValues;
 import io.gregor.testing.Growth;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

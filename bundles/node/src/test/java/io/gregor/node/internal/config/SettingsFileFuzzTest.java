@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.config.PropertiesFile;
+import io.gregor.shared.properties.PropertiesFile;
 import io.gregor.testing.Fuzzer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

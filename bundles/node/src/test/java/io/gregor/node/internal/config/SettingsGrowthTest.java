@@ -3,9 +3,9 @@ package io.gregor.node.internal.config;
 import static io.gregor.testing.Growth.NUMBER;
 import static io.gregor.testing.Growth.RUN;
 
-import io.gregor.internal.node.SecretKeys;
-import io.gregor.internal.security.AclHosts;
-import io.gregor.internal.security.PrincipalSpelling;
+import io.gregor.shared.secrets.SecretKeys;
+import io.gregor.shared.security.AclHosts;
+import io.gregor.shared.security.PrincipalSpelling;
 import io.gregor.testing.Growth;
 import java.io.IOException;
 import java.nio.file.Files;

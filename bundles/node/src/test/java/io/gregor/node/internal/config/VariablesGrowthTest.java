@@ -4,7 +4,7 @@ import static io.gregor.testing.Growth.RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.node.SecretValues;
+import io.gregor.shared.secrets.SecretValues;
 import io.gregor.testing.Fuzzer;
 import io.gregor.testing.Growth;
 import org.apache.kafka.common.config.ConfigTransformer;
@@ -14,7 +14,7 @@ class VariablesGrowthTest {
     @Test
     void variables() {
         Growth.in("${" + RUN, "${" + RUN + "}").repeating("${", "${:", "${a:b}").check(value -> {
-            ConfigVariables.areIn(value);
+            ProviderResolver.areIn(value);
             SecretValues.isReference(value);
         });
     }
@@ -24,7 +24,7 @@ class VariablesGrowthTest {
         Fuzzer.ofText("a${b:c:d}${e}", "${e}${")
                 .words("${", ":", "}")
                 .check(input -> new String(input, 0, Math.min(input.length, 60), UTF_8), (input, value) -> assertThat(
-                                ConfigVariables.areIn(value))
+                                ProviderResolver.areIn(value))
                         .isEqualTo(
                                 ConfigTransformer.DEFAULT_PATTERN.matcher(value).find()));
     }

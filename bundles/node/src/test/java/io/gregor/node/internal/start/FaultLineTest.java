@@ -2,8 +2,8 @@ package io.gregor.node.internal.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.node.SecretValues;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.secrets.SecretValues;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
 import org.apache.kafka.common.KafkaException;

@@ -2,8 +2,8 @@ package io.gregor.node.internal.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.NodeState;
-import io.gregor.internal.node.SecretValues;
+import io.gregor.internal.resident.node.NodeState;
+import io.gregor.shared.secrets.SecretValues;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -17,7 +17,8 @@ class NodeShutdownTest {
                 reasons.add(reason);
                 statuses.add(status);
             },
-            NodeState.Faults.none());
+            NodeState.Faults.none(),
+            reason -> false);
 
     @Test
     void theFirstReasonDecidesTheStatus() {

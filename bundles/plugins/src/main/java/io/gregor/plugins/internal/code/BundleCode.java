@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.code;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;

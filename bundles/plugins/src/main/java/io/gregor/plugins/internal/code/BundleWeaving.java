@@ -1,7 +1,9 @@
 package io.gregor.plugins.internal.code;
 
 import io.gregor.internal.context.PluginContext;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.plugin.ManualBundles;
+import java.util.Map;
 import java.util.Objects;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.hooks.weaving.WeavingHook;
@@ -17,11 +19,20 @@ public final class BundleWeaving implements WeavingHook {
         Objects.requireNonNull(ManualBundles.OWN_LOCATION);
     }
 
+    /** Has the classes of plugins' bundles woven from now on. A node without such bundles has no hook. Any thread. */
+    public static void offerTo(LastingServices lasting) {
+        synchronized (lasting) {
+            lasting.offer(WeavingHook.class, new BundleWeaving(), Map.of());
+        }
+    }
+
     @Override
     public void weave(WovenClass type) {
         String name = type.getClassName();
         // A deployed build of the distribution's own code relies on the loader that the node sets.
-        boolean isGregors = name.startsWith("io.gregor.handlers.") || name.startsWith("io.gregor.security.");
+        boolean isGregors = name.startsWith("io.gregor.handlers.")
+                || name.startsWith("io.gregor.security.")
+                || name.startsWith("io.gregor.shared.");
         Bundle bundle = type.getBundleWiring().getBundle();
         if (!isGregors && (bundle.getLocation().startsWith(PluginContext.LOCATION) || ManualBundles.contain(bundle))) {
             type.setBytes(Weaver.weave(name, type.getBytes()));

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.code;
 
 import io.gregor.internal.context.PluginContext;
 import io.gregor.internal.context.PluginLibraries;
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;

@@ -1,9 +1,9 @@
 package io.gregor.plugins.internal.jar;
 
-import io.gregor.internal.config.Assignment;
-import io.gregor.internal.config.PropertiesFile;
+import io.gregor.internal.node.Assignment;
 import io.gregor.internal.node.EngineThread;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.properties.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

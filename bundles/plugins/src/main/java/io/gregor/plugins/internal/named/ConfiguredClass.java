@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.named;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

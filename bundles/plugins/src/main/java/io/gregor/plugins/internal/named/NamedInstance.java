@@ -1,10 +1,10 @@
 package io.gregor.plugins.internal.named;
 
-import io.gregor.internal.handover.NamedInstancesState.Instance;
 import io.gregor.internal.node.EngineThread;
-import io.gregor.internal.node.SecretValues;
-import io.gregor.internal.plugin.NamedService;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.plugins.NamedInstancesState.Instance;
+import io.gregor.shared.plugin.NamedService;
+import io.gregor.shared.secrets.SecretValues;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.function.Supplier;

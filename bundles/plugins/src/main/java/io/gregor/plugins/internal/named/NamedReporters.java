@@ -1,9 +1,9 @@
 package io.gregor.plugins.internal.named;
 
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.handover.NamedInstancesState.Instance;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.plugin.NamedService;
+import io.gregor.internal.resident.plugins.NamedInstancesState.Instance;
+import io.gregor.shared.plugin.NamedService;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.gregor.plugins.internal.code;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.testing.Fake;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.gregor.replication.internal.partition;
 
-import io.gregor.internal.logs.LogEnd;
+import io.gregor.internal.storage.LogEnd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gregor.replication.internal.partition;
 
-import io.gregor.internal.handover.ReplicasState;
+import io.gregor.internal.resident.replication.ReplicasState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

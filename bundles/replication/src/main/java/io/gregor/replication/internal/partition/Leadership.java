@@ -1,6 +1,6 @@
 package io.gregor.replication.internal.partition;
 
-import io.gregor.internal.handover.ReplicasState;
+import io.gregor.internal.resident.replication.ReplicasState;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.metadata.LeaderAndIsr;

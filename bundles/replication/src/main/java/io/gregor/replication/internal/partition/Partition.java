@@ -1,6 +1,6 @@
 package io.gregor.replication.internal.partition;
 
-import io.gregor.internal.handover.ReplicasState;
+import io.gregor.internal.resident.replication.ReplicasState;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;

@@ -1,6 +1,6 @@
 package io.gregor.replication.internal.partition;
 
-import io.gregor.internal.replication.TicklessTimer;
+import io.gregor.engine.timer.TicklessTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

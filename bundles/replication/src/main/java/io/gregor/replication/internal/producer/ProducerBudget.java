@@ -1,7 +1,7 @@
 package io.gregor.replication.internal.producer;
 
-import static io.gregor.internal.node.GregorConfigs.PRODUCER_ENTRIES_MAX_CONFIG;
-import static io.gregor.internal.room.FullShareWarning.shown;
+import static io.gregor.shared.keys.GregorConfigs.PRODUCER_ENTRIES_MAX_CONFIG;
+import static io.gregor.shared.room.FullShareWarning.shown;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.replication.ProducerLimit;

@@ -1,7 +1,5 @@
 package io.gregor.replication.internal.request;
 
-import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.ReplicasState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,14 +17,9 @@ public final class FetchSessions {
 
     private FetchSessions() {}
 
-    /** The sessions that a predecessor has left, or a new cache. */
-    public static FetchManager open(AbstractKafkaConfig values, Time time) {
-        return Handover.NODE
-                .slot(ReplicasState.class)
-                .left()
-                .map(ReplicasState::sessions)
-                .orElseGet(() ->
-                        create(values.getInt(ServerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS_CONFIG), time));
+    /** Creates the session cache with the configured number of slots. */
+    public static FetchManager create(AbstractKafkaConfig values, Time time) {
+        return create(values.getInt(ServerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS_CONFIG), time);
     }
 
     /**

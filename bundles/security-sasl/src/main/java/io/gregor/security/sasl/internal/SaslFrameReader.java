@@ -1,6 +1,6 @@
 package io.gregor.security.sasl.internal;
 
-import io.gregor.internal.security.ForeignProtocol;
+import io.gregor.shared.network.ForeignProtocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.SecuredConnection;
-import io.gregor.internal.security.ForeignProtocol;
+import io.gregor.shared.network.ForeignProtocol;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;

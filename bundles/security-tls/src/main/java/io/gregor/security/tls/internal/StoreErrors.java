@@ -1,7 +1,7 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.node.SecretValues;
+import io.gregor.shared.secrets.SecretValues;
 import java.io.EOFException;
 import java.security.UnrecoverableKeyException;
 import java.util.ArrayList;

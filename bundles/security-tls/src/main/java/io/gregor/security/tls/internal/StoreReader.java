@@ -1,8 +1,8 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.pem.PemSslEngineFactory;
-import io.gregor.internal.security.StoreStamp;
+import io.gregor.shared.pem.PemSslEngineFactory;
+import io.gregor.shared.pem.StoreStamp;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

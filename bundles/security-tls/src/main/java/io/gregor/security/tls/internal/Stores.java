@@ -1,6 +1,6 @@
 package io.gregor.security.tls.internal;
 
-import io.gregor.internal.security.StoreStamp;
+import io.gregor.shared.pem.StoreStamp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.gregor.security.tls.internal;
 import io.gregor.api.security.ChannelLayer;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.api.security.SecuredConnection;
-import io.gregor.internal.security.StoreStamp;
+import io.gregor.shared.pem.StoreStamp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

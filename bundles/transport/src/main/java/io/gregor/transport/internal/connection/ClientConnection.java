@@ -1,11 +1,11 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.handover.ConnectionState;
+import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.request.Connection;
 import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.request.OutgoingResponse;
-import io.gregor.internal.transport.DelegatingSelectionKey;
-import io.gregor.internal.transport.Mailbox;
+import io.gregor.internal.resident.transport.ConnectionState;
+import io.gregor.internal.resident.transport.Mailbox;
 import io.gregor.transport.internal.limits.ExcessConnections;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.ListenerChannels;

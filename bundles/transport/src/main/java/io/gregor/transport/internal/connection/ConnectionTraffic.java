@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.handover.ConnectionState;
+import io.gregor.internal.resident.transport.ConnectionState;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 

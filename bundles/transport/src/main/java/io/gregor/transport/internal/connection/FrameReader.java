@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.security.ForeignProtocol;
+import io.gregor.shared.network.ForeignProtocol;
 import io.gregor.transport.internal.limits.RequestMemoryPool;
 import io.gregor.transport.internal.limits.RequestMemoryPool.Reservation;
 import java.nio.ByteBuffer;

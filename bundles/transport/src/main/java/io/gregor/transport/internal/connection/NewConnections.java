@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.transport.DelegatingSelectionKey;
-import io.gregor.internal.transport.Mailbox;
+import io.gregor.engine.network.DelegatingSelectionKey;
+import io.gregor.internal.resident.transport.Mailbox;
 import io.gregor.transport.internal.security.ConnectionSecurity;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.handover.ConnectionState;
+import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.TransportView.ProcessorTotals;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.ListenerChannels;

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.handover.ConnectionState;
+import io.gregor.internal.resident.transport.ConnectionState;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.security.ForeignProtocol;
+import io.gregor.shared.network.ForeignProtocol;
 import io.gregor.transport.internal.metrics.RateLimitedLog;
 import java.time.Duration;
 import java.util.EnumMap;

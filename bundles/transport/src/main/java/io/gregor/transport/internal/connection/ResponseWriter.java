@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.handover.ConnectionState;
 import io.gregor.internal.request.OutgoingResponse;
+import io.gregor.internal.resident.transport.ConnectionState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.KafkaException;

@@ -1,8 +1,8 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.dispatch.ApiVersionsResponses;
-import io.gregor.internal.handover.ConnectionState;
 import io.gregor.internal.request.FrameIntake;
+import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.RequestGate;
 import io.gregor.transport.internal.DynamicServiceHolder;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.handover.ConnectionState;
 import io.gregor.internal.request.ForceCompletable;
+import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.connection;
 
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 
 /**

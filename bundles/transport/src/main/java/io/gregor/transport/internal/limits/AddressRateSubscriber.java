@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.limits;
 
-import io.gregor.internal.metadata.MetadataSubscriber;
+import io.gregor.shared.metadata.MetadataSubscriber;
 import java.util.function.Consumer;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.internal.node.OpenFiles;
+import io.gregor.shared.room.OpenFiles;
 import io.gregor.transport.internal.connection.AcceptedSocket;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.ConnectionRateQuotas;

@@ -3,7 +3,7 @@ package io.gregor.transport.internal.listener;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.change.ThreadCounts;
+import io.gregor.shared.change.ThreadCounts;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.security.ListenerSettings;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.gregor.transport.internal.listener;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.connection.TransportSettings;
 import io.gregor.transport.internal.connection.TransportSettings.Sockets;

@@ -1,8 +1,8 @@
 package io.gregor.transport.internal.listener;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.internal.handover.ConnectionState;
-import io.gregor.internal.handover.TransportState;
+import io.gregor.internal.resident.transport.ConnectionState;
+import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.transport.internal.connection.ConnectionHandover;
 import io.gregor.transport.internal.connection.ListenerDrain;
 import io.gregor.transport.internal.connection.Processor;

@@ -1,10 +1,9 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.internal.handover.ConnectionState;
-import io.gregor.internal.handover.TransportState;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.transport.BoundListeners;
+import io.gregor.internal.resident.transport.ConnectionState;
+import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.transport.internal.connection.ConnectionHandover;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.ProcessorRoundRobin;
@@ -22,7 +21,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Utils;
-import org.osgi.framework.ServiceRegistration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +34,7 @@ public final class ListenerHandover {
     private ListenerHandover() {}
 
     /** Lets an open server change no more, and removes its metrics. It serves until its connections are asked for. */
-    public static TransportState leave(
-            SocketServer server, NodeConfig inEffect, ServiceRegistration<BoundListeners> bound) {
+    public static TransportState leave(SocketServer server, NodeConfig inEffect) {
         List<Listener> live = server.live();
         List<Listener> all = server.abandon();
         all.forEach(Listener::removeMetrics);
@@ -47,8 +44,7 @@ public final class ListenerHandover {
                 live.stream().collect(Collectors.toMap(Listener::name, Listener::state)),
                 new LeavingListeners(server.transport(), live, all),
                 server.transport().gate().held(),
-                server.transport().securityBundles().counts(),
-                bound);
+                server.transport().securityBundles().counts());
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.internal.node.SecretValues;
+import io.gregor.shared.secrets.SecretValues;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecurityParts;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.internal.change.PreparedChanges;
 import io.gregor.internal.transport.ListenersDrain;
+import io.gregor.shared.change.PreparedChanges;
 import io.gregor.transport.internal.connection.TransportContext;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.change.PreparedChanges;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.change.PreparedChanges;
 import io.gregor.transport.internal.DynamicServiceHolder;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;

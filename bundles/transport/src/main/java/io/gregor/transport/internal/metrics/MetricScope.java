@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.metrics;
 
 import io.gregor.internal.node.Role;
-import io.gregor.internal.transport.NetworkDomains;
+import io.gregor.shared.network.NetworkDomains;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.SecuredConnection;
+import io.gregor.engine.network.ConnectionMetadata;
+import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.dispatch.ApiVersionsResponses;
-import io.gregor.internal.handover.ConnectionState;
 import io.gregor.internal.handover.Relay;
-import io.gregor.internal.transport.ConnectionMetadata;
-import io.gregor.internal.transport.DelegatingSelectionKey;
+import io.gregor.internal.resident.transport.ConnectionState;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.util.concurrent.CompletableFuture;

@@ -3,8 +3,8 @@ package io.gregor.transport.internal.security;
 import io.gregor.api.security.ChannelLayer;
 import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.handover.TransportState;
-import io.gregor.internal.transport.RefCounted;
+import io.gregor.internal.resident.transport.RefCounted;
+import io.gregor.internal.resident.transport.TransportState;
 import org.apache.kafka.common.network.ListenerName;
 
 /**

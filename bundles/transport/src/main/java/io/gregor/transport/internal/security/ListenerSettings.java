@@ -1,7 +1,7 @@
 package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.ListenerAuthenticator;
-import io.gregor.internal.handover.ConnectionState;
-import io.gregor.internal.transport.RefCounted;
+import io.gregor.internal.resident.transport.ConnectionState;
+import io.gregor.internal.resident.transport.RefCounted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

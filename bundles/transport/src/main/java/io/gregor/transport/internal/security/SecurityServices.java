@@ -2,8 +2,8 @@ package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.Authenticators;
 import io.gregor.api.security.ChannelLayers;
-import io.gregor.internal.plugin.RankedServices;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.shared.services.RankedServices;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

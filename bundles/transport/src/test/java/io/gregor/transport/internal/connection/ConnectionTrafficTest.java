@@ -2,7 +2,7 @@ package io.gregor.transport.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTrafficTest {

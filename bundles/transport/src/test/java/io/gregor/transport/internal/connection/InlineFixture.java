@@ -11,7 +11,7 @@ import io.gregor.internal.request.Connection;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.request.FrameResult;
 import io.gregor.internal.request.OutgoingResponse;
-import io.gregor.internal.transport.RefCounted;
+import io.gregor.internal.resident.transport.RefCounted;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.transport.NoAuthenticators;

@@ -3,7 +3,7 @@ package io.gregor.transport.internal.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.internal.handover.ConnectionState;
+import io.gregor.internal.resident.transport.ConnectionState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

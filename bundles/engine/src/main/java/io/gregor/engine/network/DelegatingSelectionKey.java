@@ -1,0 +1,135 @@
+package io.gregor.engine.network;
+
+import java.io.IOException;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A selection key that stays the same when its connection migrates, because a channel layer keeps its key for life. It
+ * delegates to the registration with the current selector. Between two selectors it remembers the interest ops, reports
+ * nothing ready, and is valid while the channel is open. Owned by the processor thread.
+ */
+public final class DelegatingSelectionKey extends SelectionKey {
+    private final SelectableChannel channel;
+    private @Nullable SelectionKey target;
+    private int savedOps;
+    private boolean isPaused;
+    private int pausedOps;
+
+    /** A key that is not registered yet, with the interest ops for its first registration. */
+    public DelegatingSelectionKey(SelectableChannel channel, int interestOps) {
+        this.channel = channel;
+        this.savedOps = interestOps;
+    }
+
+    /** Registers the channel with a selector and delegates to that registration. */
+    public SelectionKey register(Selector selector) throws IOException {
+        SelectionKey registration = channel.register(selector, savedOps);
+        target = registration;
+        return registration;
+    }
+
+    /** Cancels the registration and remembers its interest ops for the next one. */
+    public void deregister() {
+        SelectionKey registration = target;
+        if (registration != null) {
+            savedOps = registration.interestOps();
+            target = null;
+            registration.cancel();
+        }
+    }
+
+    public boolean isRegistered() {
+        return target != null;
+    }
+
+    /**
+     * Clears the interest ops in the selector until {@link #resume}, which restores them with any changes made
+     * meanwhile.
+     */
+    public void pause() {
+        pausedOps = interestOps();
+        interestOps(0);
+        isPaused = true;
+    }
+
+    /** Ends a pause. */
+    public void resume() {
+        isPaused = false;
+        interestOps(pausedOps);
+    }
+
+    /** Adds interest in an operation; nothing happens if it is there. */
+    public void add(int op) {
+        int now = interestOps();
+        if ((now & op) != op) {
+            interestOps(now | op);
+        }
+    }
+
+    /** Takes away interest in an operation; nothing happens if it is not there. */
+    public void remove(int op) {
+        int now = interestOps();
+        if ((now & op) != 0) {
+            interestOps(now & ~op);
+        }
+    }
+
+    @Override
+    public SelectableChannel channel() {
+        return channel;
+    }
+
+    @Override
+    public Selector selector() {
+        SelectionKey now = target;
+        if (now == null) {
+            throw new IllegalStateException("the connection is between two processors");
+        }
+        return now.selector();
+    }
+
+    @Override
+    public boolean isValid() {
+        SelectionKey now = target;
+        return now == null ? channel.isOpen() : now.isValid();
+    }
+
+    @Override
+    public void cancel() {
+        SelectionKey now = target;
+        if (now != null) {
+            now.cancel();
+        }
+    }
+
+    @Override
+    public int interestOps() {
+        if (isPaused) {
+            return pausedOps;
+        }
+        SelectionKey now = target;
+        return now == null ? savedOps : now.interestOps();
+    }
+
+    @Override
+    public SelectionKey interestOps(int ops) {
+        SelectionKey now = target;
+        if (isPaused) {
+            pausedOps = ops;
+        } else if (now == null) {
+            savedOps = ops;
+        } else {
+            now.interestOps(ops);
+        }
+        return this;
+    }
+
+    @Override
+    public int readyOps() {
+        SelectionKey now = target;
+        return now == null || isPaused ? 0 : now.readyOps();
+    }
+}

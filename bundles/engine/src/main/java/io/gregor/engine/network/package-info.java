@@ -1,0 +1,5 @@
+/** What Kafka's channels and registrations keep while the bundle that drives them is replaced. */
+@NullMarked
+package io.gregor.engine.network;
+
+import org.jspecify.annotations.NullMarked;

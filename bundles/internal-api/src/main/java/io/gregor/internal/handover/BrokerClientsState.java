@@ -1,6 +1,0 @@
-package io.gregor.internal.handover;
-
-import io.gregor.internal.node.NodeConfig;
-
-/** The values with which this broker reaches the others. Immutable. */
-public record BrokerClientsState(NodeConfig config) {}

@@ -1,9 +1,0 @@
-package io.gregor.internal.handover;
-
-import org.apache.kafka.image.ClientQuotasImage;
-
-/**
- * What {@code quotas} leaves for one role: the limits in force. The windows with the rates of the clients are sensors of
- * the node's {@code Metrics}, where the successor finds them. Immutable.
- */
-public record ClientQuotaLimits(ClientQuotasImage image) {}

@@ -1,4 +1,0 @@
-package io.gregor.internal.handover;
-
-/** Whether the node has once been ready, and whether it drains. Immutable. */
-public record ReadinessState(boolean hasCaughtUp, boolean isDraining) {}

@@ -1,0 +1,5 @@
+/** Checks directories and small files, and explains I/O errors. Reads no log. */
+@NullMarked
+package io.gregor.shared.disk;
+
+import org.jspecify.annotations.NullMarked;

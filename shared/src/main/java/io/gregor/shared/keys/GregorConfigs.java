@@ -1,0 +1,218 @@
+package io.gregor.shared.keys;
+
+import io.gregor.internal.node.HeapShare;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.types.Password;
+
+/**
+ * Gregor's own keys in {@code server.properties}; {@code NodeConfig.values} has their values. Immutable. Any thread may
+ * call it.
+ */
+public final class GregorConfigs {
+    /** How long requests wait while their API has no handler, before their connections are closed. */
+    public static final String HANDLER_SWAP_TIMEOUT_MS_CONFIG = "gregor.handler.swap.timeout.ms";
+
+    /** Default of {@link #HANDLER_SWAP_TIMEOUT_MS_CONFIG}. */
+    public static final long HANDLER_SWAP_TIMEOUT_MS_DEFAULT = 10_000;
+
+    /** The average handler time of a connection's requests below which its processor serves them; 0 for never. */
+    public static final String INLINE_REQUEST_MAX_US_CONFIG = "gregor.inline.request.max.us";
+
+    /** Default of {@link #INLINE_REQUEST_MAX_US_CONFIG}. */
+    public static final int INLINE_REQUEST_MAX_US_DEFAULT = 500;
+
+    /** How many entries for a producer and a partition a broker keeps before it refuses new producers. */
+    public static final String PRODUCER_ENTRIES_MAX_CONFIG = "gregor.producer.entries.max";
+
+    /** How long a removed listener may take to finish its requests, before its remaining connections are closed. */
+    public static final String LISTENER_DRAIN_TIMEOUT_MS_CONFIG = "gregor.listener.drain.timeout.ms";
+
+    /** Default of {@link #LISTENER_DRAIN_TIMEOUT_MS_CONFIG}. */
+    public static final long LISTENER_DRAIN_TIMEOUT_MS_DEFAULT = 30_000;
+
+    /**
+     * Whether a listener's connections are drained when its protocol or security settings change. The listener prefix
+     * sets it for one listener.
+     */
+    public static final String LISTENER_DRAIN_ON_CHANGE_CONFIG = "gregor.listener.drain.on.change";
+
+    /** A trust store. If it is set, plugin jars must be signed with a certificate that is in it or chains to it. */
+    public static final String PLUGIN_TRUSTSTORE_LOCATION_CONFIG = "gregor.plugin.truststore.location";
+
+    /** The password of that store. */
+    public static final String PLUGIN_TRUSTSTORE_PASSWORD_CONFIG = "gregor.plugin.truststore.password";
+
+    /** JKS, PKCS12 or PEM. */
+    public static final String PLUGIN_TRUSTSTORE_TYPE_CONFIG = "gregor.plugin.truststore.type";
+
+    /** Default of {@link #PLUGIN_TRUSTSTORE_TYPE_CONFIG}. */
+    public static final String PLUGIN_TRUSTSTORE_TYPE_DEFAULT = "PKCS12";
+
+    /** The name of the channel layer that a listener uses instead of its protocol's default. */
+    public static final String CHANNEL_LAYER_CONFIG = "gregor.channel.layer";
+
+    /** The name of the authenticator that a listener uses instead of its protocol's default. */
+    public static final String AUTHENTICATOR_CONFIG = "gregor.authenticator";
+
+    /** How often key store and trust store files are checked for changes. */
+    public static final String SSL_STORE_CHECK_INTERVAL_MS_CONFIG = "gregor.ssl.store.check.interval.ms";
+
+    /** Default of {@link #SSL_STORE_CHECK_INTERVAL_MS_CONFIG}. */
+    public static final long SSL_STORE_CHECK_INTERVAL_MS_DEFAULT = 1_000;
+
+    /** Further host names under which browsers may ask for the console. */
+    public static final String CONSOLE_HOSTS_CONFIG = "gregor.console.hosts";
+
+    /** Whether users may log in to the console across a network without TLS. */
+    public static final String CONSOLE_ALLOW_PLAINTEXT_CONFIG = "gregor.console.allow.plaintext";
+
+    /** What a node must prove to know before another node installs code for it. It is never dynamic. */
+    public static final String CLUSTER_SECRET_CONFIG = "gregor.cluster.secret";
+
+    /** The addresses for probes, metrics and the console, such as {@code http://127.0.0.1:9404}. */
+    public static final String HTTP_LISTENERS_CONFIG = "gregor.http.listeners";
+
+    private static final int SHORTEST_SECRET = 16;
+
+    private static final ConfigDef DEFINITION = HeapShare.addTo(new ConfigDef())
+            .define(
+                    HTTP_LISTENERS_CONFIG,
+                    ConfigDef.Type.LIST,
+                    "",
+                    ConfigDef.LambdaValidator.with(
+                            GregorConfigs::checkHttpAddresses,
+                            () -> "a list of http://host:port or https://host:port, such as http://127.0.0.1:9404"),
+                    ConfigDef.Importance.MEDIUM,
+                    "The addresses for probes, metrics and the console. There is none by default.")
+            .define(
+                    CLUSTER_SECRET_CONFIG,
+                    ConfigDef.Type.PASSWORD,
+                    null,
+                    ConfigDef.LambdaValidator.with(
+                            (key, value) -> {
+                                if (value instanceof Password secret
+                                        && secret.value().length() < SHORTEST_SECRET) {
+                                    throw new ConfigException(key, value, "is too short");
+                                }
+                            },
+                            () -> "random text of at least " + SHORTEST_SECRET
+                                    + " characters, such as the output of openssl rand -hex 32"),
+                    ConfigDef.Importance.MEDIUM,
+                    "The same on all nodes. Without it, a node installs no code that another node sends.")
+            .define(
+                    LISTENER_DRAIN_TIMEOUT_MS_CONFIG,
+                    ConfigDef.Type.LONG,
+                    LISTENER_DRAIN_TIMEOUT_MS_DEFAULT,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "How long a removed listener may take to finish its requests, before its connections are closed.")
+            .define(
+                    LISTENER_DRAIN_ON_CHANGE_CONFIG,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether the connections of a listener are drained, as for a removed listener, when its protocol or one"
+                            + " of its security settings has changed. Otherwise they stay open with the previous settings.")
+            .define(
+                    CONSOLE_HOSTS_CONFIG,
+                    ConfigDef.Type.LIST,
+                    "",
+                    ConfigDef.Importance.LOW,
+                    "Further host names under which browsers may ask for the console.")
+            .define(
+                    CONSOLE_ALLOW_PLAINTEXT_CONFIG,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether users may log in to the console across a network without TLS.")
+            .define(
+                    HANDLER_SWAP_TIMEOUT_MS_CONFIG,
+                    ConfigDef.Type.LONG,
+                    HANDLER_SWAP_TIMEOUT_MS_DEFAULT,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "How long requests wait while their API has no handler, before their connections are" + " closed.")
+            .define(
+                    INLINE_REQUEST_MAX_US_CONFIG,
+                    ConfigDef.Type.INT,
+                    INLINE_REQUEST_MAX_US_DEFAULT,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "The average handler time of a connection's requests, in microseconds, below which its network"
+                            + " thread serves them itself. With 0, handler threads serve all requests.")
+            .define(
+                    PRODUCER_ENTRIES_MAX_CONFIG,
+                    ConfigDef.Type.INT,
+                    0,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "How many entries for a producer and a partition a broker keeps before it refuses the new producers"
+                            + " of the client that has most. With 0, one for each 2 KiB of the heap.")
+            .define(
+                    PLUGIN_TRUSTSTORE_LOCATION_CONFIG,
+                    ConfigDef.Type.STRING,
+                    null,
+                    ConfigDef.Importance.MEDIUM,
+                    "A trust store. If it is set, plugin jars must be signed with a certificate that is in it or"
+                            + " chains to it.")
+            .define(
+                    PLUGIN_TRUSTSTORE_PASSWORD_CONFIG,
+                    ConfigDef.Type.PASSWORD,
+                    null,
+                    ConfigDef.Importance.MEDIUM,
+                    "The password of the trust store for plugins.")
+            .define(
+                    PLUGIN_TRUSTSTORE_TYPE_CONFIG,
+                    ConfigDef.Type.STRING,
+                    PLUGIN_TRUSTSTORE_TYPE_DEFAULT,
+                    ConfigDef.ValidString.in("JKS", "PKCS12", "PEM"),
+                    ConfigDef.Importance.LOW,
+                    "The type of the trust store for plugins.")
+            .define(
+                    SSL_STORE_CHECK_INTERVAL_MS_CONFIG,
+                    ConfigDef.Type.LONG,
+                    SSL_STORE_CHECK_INTERVAL_MS_DEFAULT,
+                    ConfigDef.Range.atLeast(10),
+                    ConfigDef.Importance.LOW,
+                    "How often key store and trust store files are checked. A changed file is reloaded once it is the"
+                            + " same in two consecutive checks.")
+            .define(
+                    CHANNEL_LAYER_CONFIG,
+                    ConfigDef.Type.STRING,
+                    "",
+                    ConfigDef.Importance.LOW,
+                    "The channel layer that replaces the default of a listener's protocol: the service property channel.layer"
+                            + " of a bundle's layer.")
+            .define(
+                    AUTHENTICATOR_CONFIG,
+                    ConfigDef.Type.STRING,
+                    "",
+                    ConfigDef.Importance.LOW,
+                    "The authenticator that replaces the default of a listener's protocol: the service property authenticator"
+                            + " of a bundle's authenticator.");
+
+    private GregorConfigs() {}
+
+    private static void checkHttpAddresses(String key, Object value) {
+        try {
+            HttpAddresses.parse((List<?>) value);
+        } catch (IllegalArgumentException malformed) {
+            throw new ConfigException(key, value, "is not a list of http://host:port or https://host:port");
+        }
+    }
+
+    /** Adds the keys to another definition, and returns that. */
+    public static ConfigDef addTo(ConfigDef definition) {
+        DEFINITION.configKeys().values().forEach(definition::define);
+        return definition;
+    }
+
+    /** The names of the keys, sorted. */
+    public static Set<String> names() {
+        return new TreeSet<>(DEFINITION.names());
+    }
+}

@@ -1,0 +1,67 @@
+package io.gregor.shared.room;
+
+import io.gregor.internal.node.HeapShare;
+import io.gregor.internal.node.HeapShares;
+import java.net.InetAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs that a client has met the bound of a {@link HeapShare}, at most once a minute. Shared: any thread. */
+public final class FullShareWarning {
+    private static final Logger LOGGER = LoggerFactory.getLogger(FullShareWarning.class);
+    private static final long PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_NAME_LENGTH = 200;
+
+    private final HeapShare share;
+    private final HeapShares shares;
+    private final String wayOut;
+    private final Time time;
+    private final AtomicLong dueNs;
+
+    /** @param wayOut what the operator can do besides raising the bound */
+    public FullShareWarning(HeapShare share, HeapShares shares, String wayOut, Time time) {
+        this.share = share;
+        this.shares = shares;
+        this.wayOut = wayOut;
+        this.time = time;
+        this.dueNs = new AtomicLong(time.nanoseconds());
+    }
+
+    /**
+     * Logs the line if one is due.
+     *
+     * @param effect what happens to the client
+     * @param name what it has asked for
+     */
+    public void log(String effect, AuthorizableRequestContext client, @Nullable String name, long usedBytes) {
+        long due = dueNs.get();
+        long nowNs = time.nanoseconds();
+        if (nowNs - due >= 0 && dueNs.compareAndSet(due, nowNs + PAUSE_NS)) {
+            InetAddress address = client.clientAddress();
+            LOGGER.warn(
+                    "{}:{} principal={} address={} clientId={} usedBytes={} {}={}; {}; or raise the key with config:set"
+                            + " if the heap has room",
+                    effect,
+                    name == null ? "" : " name=" + shown(name),
+                    shown(client.principal().toString()),
+                    address.getHostAddress(),
+                    shown(client.clientId()),
+                    usedBytes,
+                    share.key(),
+                    shares.maxBytes(share),
+                    wayOut);
+        }
+    }
+
+    /** A text that a client has chosen, shortened and without control characters, for a log line. */
+    public static String shown(@Nullable String text) {
+        String whole = String.valueOf(text);
+        String start = whole.length() > MAX_NAME_LENGTH ? whole.substring(0, MAX_NAME_LENGTH) + "..." : whole;
+        return start.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
+    }
+}

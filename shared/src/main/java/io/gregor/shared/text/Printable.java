@@ -1,0 +1,47 @@
+package io.gregor.shared.text;
+
+import java.util.function.IntPredicate;
+
+/**
+ * Keeps text that clients have chosen, such as a group id or a record, from steering the terminal. Escaping a text twice
+ * changes nothing. Immutable.
+ */
+public final class Printable {
+    private Printable() {}
+
+    /** Replaces control characters, line breaks and changes of the writing direction with escapes. */
+    public static String of(String text) {
+        return escaped(text, Printable::isControl);
+    }
+
+    /** As {@link #of}, but keeps line feeds and tabs. */
+    public static String lines(String text) {
+        return escaped(text, letter -> letter != '\n' && letter != '\t' && isControl(letter));
+    }
+
+    private static String escaped(String text, IntPredicate isEscaped) {
+        if (text.chars().noneMatch(isEscaped)) {
+            return text;
+        }
+        StringBuilder out = new StringBuilder();
+        text.chars()
+                .forEach(letter -> out.append(isEscaped.test(letter) ? escape(letter) : Character.toString(letter)));
+        return out.toString();
+    }
+
+    private static boolean isControl(int letter) {
+        return Character.isISOControl(letter)
+                || (letter >= 0x2028 && letter <= 0x202e)
+                || (letter >= 0x2066 && letter <= 0x2069);
+    }
+
+    /** What JSON may contain unescaped gets an escape of JSON. */
+    private static String escape(int letter) {
+        return switch (letter) {
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            default -> String.format(letter < ' ' ? "\\x%02x" : "\\u%04x", letter);
+        };
+    }
+}
