@@ -21,6 +21,7 @@
     <module>bundles/engine</module>
     <module>bundles/api</module>
     <module>bundles/internal-api</module>
+    <module>shared</module>
     <module>build/testing</module>
     <module>bundles/node</module>
     <module>bundles/transport</module>
@@ -150,6 +151,12 @@
       </dependency>
       <dependency>
         <groupId>io.gregor</groupId>
+        <artifactId>shared</artifactId>
+        <version>${project.version}</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.gregor</groupId>
         <artifactId>testing</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
@@ -254,6 +261,7 @@
 Bundle-SymbolicName: ${project.groupId}.${project.artifactId}
 Bundle-Name: Gregor ${project.artifactId}
 Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
+-conditionalpackage: io.gregor.shared.*
 -noextraheaders: true
 -reproducible: true
 ]]></bnd>

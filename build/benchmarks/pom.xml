@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>shared</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>dispatch</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -11,11 +11,11 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.DispatchView;
-import io.gregor.internal.handover.ClusterUpdateState;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.cluster.ClusterUpdateState;
 import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.Rollouts;
@@ -59,8 +59,9 @@ public final class RolloutServices implements RolloutHost, NodeServices {
     private final BundleContext context;
     private final RolloutKind settings;
     private final NodeRollouts rollouts;
-    private final Slot<ClusterUpdateState> slot = Handover.NODE.slot(ClusterUpdateState.class);
-    private final ClusterUpdateState updateState = slot.left().orElseGet(ClusterUpdateState::new);
+    private final Handover handover;
+    private final Slot<ClusterUpdateState> slot;
+    private final ClusterUpdateState updateState;
     private final List<ServiceRegistration<?>> registrations = new CopyOnWriteArrayList<>();
     private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(
             THREADS, EngineThread.daemons("gregor-rollout-"), new ThreadPoolExecutor.DiscardPolicy());
@@ -73,8 +74,15 @@ public final class RolloutServices implements RolloutHost, NodeServices {
 
     @Activate
     public RolloutServices(
-            BundleContext context, @Reference Peers peers, @Reference LiveConfig live, @Reference Journal journal) {
+            BundleContext context,
+            @Reference Handover handover,
+            @Reference Peers peers,
+            @Reference LiveConfig live,
+            @Reference Journal journal) {
+        this.handover = handover;
+        this.slot = handover.slot(ClusterUpdateState.class);
         this.context = context;
+        updateState = slot.left().orElseGet(ClusterUpdateState::new);
         settings = new SettingRollouts(live);
         rollouts = new NodeRollouts(this, peers, journal, live.journal());
         threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
@@ -102,7 +110,7 @@ public final class RolloutServices implements RolloutHost, NodeServices {
 
     @Override
     public <T> T find(Class<T> type) {
-        BundleContext lasting = Handover.NODE.lasting(context);
+        BundleContext lasting = handover.lasting();
         ServiceReference<T> reference = lasting.getServiceReference(type);
         T service = reference == null ? null : lasting.getService(reference);
         if (service == null) {

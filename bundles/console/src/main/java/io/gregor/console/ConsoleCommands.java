@@ -3,7 +3,7 @@ package io.gregor.console;
 import io.gregor.console.internal.access.Sessions;
 import io.gregor.console.internal.web.Routes;
 import io.gregor.internal.http.HttpListeners;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;

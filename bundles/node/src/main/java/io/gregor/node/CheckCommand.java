@@ -1,9 +1,9 @@
 package io.gregor.node;
 
-import io.gregor.internal.text.PrintableStream;
 import io.gregor.node.internal.check.CheckArguments;
 import io.gregor.node.internal.check.NodeCheck;
 import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.shared.text.PrintableStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gregor.plugins;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.named.BundleClassLoader;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.gregor.plugins;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.PluginsState;
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.resident.plugins.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.OwnClasses;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +21,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,16 +34,25 @@ public final class DeployedBundles {
     private static final Logger LOGGER = LoggerFactory.getLogger(DeployedBundles.class);
 
     private final List<Runnable> afterSwitch = new CopyOnWriteArrayList<>();
-    private final Slot<PluginsState> slot = Handover.NODE.slot(PluginsState.class);
-    private final boolean isResumed = slot.left().isPresent();
-    private final PluginsState state = slot.left().orElseGet(PluginsState::empty);
+    private final Handover handover;
+    private final Slot<PluginsState> slot;
+    private final boolean isResumed;
+    private final PluginsState state;
     private volatile Supplier<CompletableFuture<Void>> installBarrier = () -> CompletableFuture.completedFuture(null);
     private volatile Supplier<@Nullable NodeConfig> config = () -> null;
 
+    @Activate
+    public DeployedBundles(@Reference Handover handover) {
+        this.handover = handover;
+        slot = handover.slot(PluginsState.class);
+        isResumed = slot.left().isPresent();
+        state = slot.left().orElseGet(PluginsState::empty);
+    }
+
     /** A replaced version stays installed for a while, and must not run beside its successor if it is started by hand. */
     @Activate
-    void activate(BundleContext context) {
-        if (!isResumed && Handover.NODE.lasting(context).getServiceReference(Plugins.class) != null) {
+    void activate() {
+        if (!isResumed && handover.lasting().getServiceReference(Plugins.class) != null) {
             throw new IllegalStateException("another version of io.gregor.plugins runs; stop this one again");
         }
         slot.taken();
@@ -50,11 +60,10 @@ public final class DeployedBundles {
 
     @Deactivate
     void deactivate(BundleContext context) {
-        if (Handover.NODE.isNodeRunning()) {
+        if (handover.isNodeRunning()) {
             OwnClasses.load(context.getBundle());
         }
-        slot.leave(state, () -> state.services().values().forEach(one -> one.registration()
-                .unregister()));
+        slot.leave(state, handover.services("plugins")::close);
     }
 
     PluginsState state() {

@@ -1,11 +1,12 @@
 package io.gregor.plugins;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.plugin.ManualBundles;
-import io.gregor.plugins.internal.deploy.LastingServices;
+import io.gregor.plugins.internal.code.BundleWeaving;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
+import io.gregor.shared.keys.GregorConfigs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,9 +33,11 @@ public final class ManualBundleRule implements ManualBundles {
     /** Called by Declarative Services. */
     @Activate
     public ManualBundleRule(
-            BundleContext context, @Reference DeployedBundles deployed, @Reference PluginSignatures signatures) {
-        lasting = new LastingServices(
-                Handover.NODE.lasting(context), deployed.state().services());
+            BundleContext context,
+            @Reference Handover handover,
+            @Reference DeployedBundles deployed,
+            @Reference PluginSignatures signatures) {
+        lasting = handover.services("plugins");
         AbstractConfig settings = deployed.state().start().settings().get();
         String store = settings == null ? null : settings.getString(KEY);
         isRequired = settings == null || (store != null && !store.isBlank());
@@ -44,7 +47,7 @@ public final class ManualBundleRule implements ManualBundles {
 
     @Override
     public synchronized void admit(String location) {
-        lasting.weaveBundles();
+        BundleWeaving.offerTo(lasting);
         if (!isRequired) {
             return;
         }

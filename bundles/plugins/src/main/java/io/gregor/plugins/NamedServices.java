@@ -4,18 +4,18 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.change.PreparedChanges;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.NamedInstancesState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.plugin.NamedService;
 import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.plugins.NamedInstancesState;
 import io.gregor.plugins.internal.named.NamedClass;
 import io.gregor.plugins.internal.named.NamedReporters;
+import io.gregor.shared.change.PreparedChanges;
+import io.gregor.shared.plugin.NamedService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +52,7 @@ public final class NamedServices implements NodeReconfigurable, PluginClassUser 
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.NamedKey");
     private static final long LOCK_LIMIT_S = 10;
 
-    private final Slot<NamedInstancesState> slot = Handover.NODE.slot(NamedInstancesState.class);
+    private final Slot<NamedInstancesState> slot;
     private final BundleContext context;
     private final NodeConfig atStart;
     private final PluginClasses classes;
@@ -69,12 +69,13 @@ public final class NamedServices implements NodeReconfigurable, PluginClassUser 
     /** Instantiates and registers the configured classes, or takes over those of a predecessor. */
     @Activate
     public NamedServices(
-            BundleContext context,
+            @Reference Handover handover,
             @Reference NodeConfig config,
             @Reference NodeFaults faults,
             @Reference PluginClasses classes,
             @Reference DeployedBundles deployed) {
-        this.context = Handover.NODE.lasting(context);
+        this.slot = handover.slot(NamedInstancesState.class);
+        this.context = handover.lasting();
         this.atStart = config;
         this.deployed = deployed;
         this.classes = classes;

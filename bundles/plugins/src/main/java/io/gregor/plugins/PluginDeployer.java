@@ -4,24 +4,24 @@ import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.PluginsState.PluginCode;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
-import io.gregor.internal.node.ServiceRegistrations;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.DeployFiles;
 import io.gregor.plugins.internal.Deployer;
-import io.gregor.plugins.internal.deploy.LastingServices;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import io.gregor.plugins.internal.update.HandStops;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +60,7 @@ import org.slf4j.LoggerFactory;
 public final class PluginDeployer implements Deployer.Host {
     private static final Logger LOGGER = LoggerFactory.getLogger(PluginDeployer.class);
 
+    private final Handover handover;
     private final BundleContext context;
     private final DeployedBundles deployed;
     private final Path directory;
@@ -76,17 +77,18 @@ public final class PluginDeployer implements Deployer.Host {
     @Activate
     public PluginDeployer(
             BundleContext context,
+            @Reference Handover handover,
             @Reference DeployedBundles deployed,
             @Reference ServiceComponentRuntime runtime,
             @Reference PluginSignatures signatures) {
+        this.handover = handover;
         this.context = context;
         this.deployed = deployed;
         services = new ServiceRegistrations(context);
         Path home = Path.of(String.valueOf(context.getProperty("gregor.home")));
         directory = home.resolve("deploy");
-        lasting = new LastingServices(
-                Handover.NODE.lasting(context), deployed.state().services());
-        deployer = new Deployer(lasting.context(), runtime, home, deployed.state(), this);
+        lasting = handover.services("plugins");
+        deployer = new Deployer(handover, runtime, home, deployed.state(), this);
         deployer.intake().add(signatures.check());
     }
 
@@ -96,7 +98,7 @@ public final class PluginDeployer implements Deployer.Host {
         context.addBundleListener(onStopping);
         services.add(Plugins.class, deployer);
         services.add(RolloutKind.class, deployer.rollouts());
-        services.add(EventHook.class, new HandStops(context));
+        services.add(EventHook.class, new HandStops(handover));
         offerUpdates();
         deployed.installBarrier(deployer::whenInstalled);
         deployed.config(this::config);
@@ -111,7 +113,7 @@ public final class PluginDeployer implements Deployer.Host {
 
     private void offerUpdates() {
         try {
-            lasting.offer(Updates.class, deployer.updates(lasting.context()), Map.of());
+            lasting.offer(Updates.class, deployer.updates(handover), Map.of());
         } catch (RefusedJarException notADistribution) {
             LOGGER.info("the node cannot be updated: {}", notADistribution.reason());
         } catch (IOException fault) {
@@ -136,8 +138,8 @@ public final class PluginDeployer implements Deployer.Host {
         context.removeFrameworkListener(onStarted);
         context.removeBundleListener(onStopping);
         services.close();
-        if (Handover.NODE.isNodeRunning()) {
-            deployer.retire(!Handover.NODE.isTrying());
+        if (handover.isNodeRunning()) {
+            deployer.retire(!handover.isUpdating());
         } else {
             deployer.stop();
         }
@@ -237,7 +239,7 @@ public final class PluginDeployer implements Deployer.Host {
         return known != null
                 && deployer.servingStates().hasAll(known.roles())
                 && (!hasJars
-                        || lasting.context()
+                        || handover.lasting()
                                         .getBundle(Constants.SYSTEM_BUNDLE_ID)
                                         .getState()
                                 == Bundle.ACTIVE);

@@ -3,19 +3,19 @@ package io.gregor.plugins;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.change.PreparedChanges;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.NamedInstancesState.Reporter;
-import io.gregor.internal.handover.NamedInstancesState.YammerReportersState;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
-import io.gregor.internal.plugin.NamedService;
 import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.resident.plugins.NamedInstancesState.Reporter;
+import io.gregor.internal.resident.plugins.NamedInstancesState.YammerReportersState;
 import io.gregor.plugins.internal.named.NamedClass;
 import io.gregor.plugins.internal.named.YammerReporter;
+import io.gregor.shared.change.PreparedChanges;
+import io.gregor.shared.plugin.NamedService;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class YammerReporters implements NodeReconfigurable, PluginClassUse
     private static final Logger IGNORED = LoggerFactory.getLogger("io.gregor.node.internal.UnsupportedSettings");
     private static final String KEY = MetricConfigs.KAFKA_METRICS_REPORTER_CLASSES_CONFIG;
 
-    private final Slot<YammerReportersState> slot = Handover.NODE.slot(YammerReportersState.class);
+    private final Slot<YammerReportersState> slot;
     private final PluginClasses classes;
     private final DeployedBundles deployed;
     private final ClusterResource cluster;
@@ -54,11 +54,13 @@ public final class YammerReporters implements NodeReconfigurable, PluginClassUse
     /** Starts the reporters, or takes over those of a predecessor. The node refuses to start if one of them fails. */
     @Activate
     public YammerReporters(
+            @Reference Handover handover,
             @Reference NodeConfig atStart,
             @Reference NodeIdentity identity,
             @Reference NodeFaults faults,
             @Reference PluginClasses classes,
             @Reference DeployedBundles deployed) {
+        this.slot = handover.slot(YammerReportersState.class);
         this.classes = classes;
         this.deployed = deployed;
         this.cluster = new ClusterResource(identity.clusterId());

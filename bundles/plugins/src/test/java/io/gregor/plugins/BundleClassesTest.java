@@ -3,7 +3,8 @@ package io.gregor.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
+import io.gregor.testing.Handovers;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.utils.Utils;
@@ -14,7 +15,7 @@ class BundleClassesTest {
     @TempDir
     Path folder;
 
-    private final DeployedBundles deployed = new DeployedBundles();
+    private final DeployedBundles deployed = new DeployedBundles(Handovers.ofStoppingNode());
     private final BundleClasses classes = new BundleClasses(deployed);
 
     @Test

@@ -1,6 +1,6 @@
 package io.gregor.plugins;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.testing.Fake;
 import java.io.IOException;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeFaults;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.Handovers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Dictionary;
@@ -32,7 +34,7 @@ public class NamedServicesTest {
     private static final List<String> EVENTS = new ArrayList<>();
 
     private final List<String> refusals = new ArrayList<>();
-    private final DeployedBundles deployed = new DeployedBundles();
+    private final DeployedBundles deployed = new DeployedBundles(Handovers.ofStoppingNode());
     private final BundleClasses classes = new BundleClasses(deployed);
 
     /** Called by the classes of the test. */
@@ -181,7 +183,7 @@ public class NamedServicesTest {
                 return null;
             });
         });
-        return new NamedServices(context, config, faults, classes, deployed);
+        return new NamedServices(new Handover(() -> false, context), config, faults, classes, deployed);
     }
 
     private PluginCode authorizer(String version) {

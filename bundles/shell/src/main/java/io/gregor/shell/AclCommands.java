@@ -1,7 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.security.AclHosts;
+import io.gregor.shared.security.AclHosts;
 import io.gregor.shell.internal.AclCheck;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ParsedArguments;

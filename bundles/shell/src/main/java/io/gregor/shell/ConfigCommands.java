@@ -2,8 +2,8 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.node.SecretKeys;
 import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ConfigEdit;

@@ -1,8 +1,8 @@
 package io.gregor.plugins.internal;
 
-import io.gregor.internal.handover.PluginsState.FileChange;
-import io.gregor.internal.handover.PluginsState.Reports;
-import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.internal.resident.plugins.PluginsState.FileChange;
+import io.gregor.internal.resident.plugins.PluginsState.Reports;
+import io.gregor.shared.properties.DeployFolder;
 import java.io.File;
 import java.util.Locale;
 import java.util.Objects;

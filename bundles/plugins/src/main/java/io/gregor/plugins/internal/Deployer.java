@@ -1,12 +1,13 @@
 package io.gregor.plugins.internal;
 
-import io.gregor.internal.handover.PluginsState;
-import io.gregor.internal.handover.PluginsState.FileChange;
-import io.gregor.internal.handover.PluginsState.PluginCode;
-import io.gregor.internal.handover.PluginsState.Snapshot;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.resident.plugins.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState.FileChange;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.Snapshot;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.deploy.DeployReport;
@@ -76,14 +77,15 @@ public final class Deployer implements Plugins {
     /**
      * Creates the deployer without starting its thread.
      *
-     * @param context one that outlives this bundle, because an update goes on after it has stopped
+     * @param handover has a context that outlives this bundle, because an update goes on after it has stopped
      * @param home that of the node
      */
-    public Deployer(BundleContext context, ServiceComponentRuntime runtime, Path home, PluginsState state, Host host) {
+    public Deployer(Handover handover, ServiceComponentRuntime runtime, Path home, PluginsState state, Host host) {
         Path copies = home.resolve("run/tmp/plugins");
         snapshot = state.work().snapshot();
         this.host = host;
-        parts = DeployerParts.of(context, runtime, copies, host::swapTimeoutMs, host::config, state);
+        BundleContext context = handover.lasting();
+        parts = DeployerParts.of(handover, runtime, copies, host::swapTimeoutMs, host::config, state);
         deployment = new Deployment(context, home.resolve("deploy"), parts, host::isNodeReady);
         trials = new Trials(deployment);
         thread = new DeployerThread(state.turn(), new Shift());
@@ -184,8 +186,8 @@ public final class Deployer implements Plugins {
     }
 
     /** Creates the service that updates the distribution on the deployer thread. */
-    public Updates updates(BundleContext context) throws RefusedJarException, IOException {
-        return new Updater(context, deployment, trials, thread, host::isNodeReady);
+    public Updates updates(Handover handover) throws RefusedJarException, IOException {
+        return new Updater(handover, deployment, trials, thread, host::isNodeReady);
     }
 
     private long poll() {

@@ -1,9 +1,9 @@
 package io.gregor.plugins.internal;
 
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.deploy.PluginBundle;
 import io.gregor.plugins.internal.deploy.RoleServingStates;

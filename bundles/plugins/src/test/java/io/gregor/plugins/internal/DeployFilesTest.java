@@ -2,7 +2,7 @@ package io.gregor.plugins.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import java.io.File;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

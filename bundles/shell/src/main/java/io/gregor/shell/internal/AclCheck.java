@@ -1,6 +1,6 @@
 package io.gregor.shell.internal;
 
-import io.gregor.internal.security.PrincipalSpelling;
+import io.gregor.shared.security.PrincipalSpelling;
 import io.gregor.shell.internal.output.Details;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

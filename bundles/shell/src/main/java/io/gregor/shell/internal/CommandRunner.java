@@ -1,6 +1,6 @@
 package io.gregor.shell.internal;
 
-import io.gregor.internal.text.PrintableStream;
+import io.gregor.shared.text.PrintableStream;
 import io.gregor.shell.internal.gogo.LineResults;
 import java.io.FilterOutputStream;
 import java.io.IOException;

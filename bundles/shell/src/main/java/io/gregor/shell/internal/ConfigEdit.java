@@ -2,7 +2,7 @@ package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.output.Table;
 import java.util.Collections;
 import java.util.Map;

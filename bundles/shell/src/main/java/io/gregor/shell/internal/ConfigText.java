@@ -1,6 +1,6 @@
 package io.gregor.shell.internal;
 
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;

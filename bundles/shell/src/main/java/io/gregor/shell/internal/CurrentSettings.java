@@ -3,7 +3,7 @@ package io.gregor.shell.internal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -1,7 +1,7 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.node.Role;
-import io.gregor.internal.transport.NetworkDomains;
+import io.gregor.shared.network.NetworkDomains;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.gregor.cluster.internal.call;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.cluster.PeerException.Kind;
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;

@@ -1,11 +1,11 @@
 package io.gregor.cluster.internal.call;
 
 import io.gregor.internal.cluster.ClusterNode;
-import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.cluster.PeerException.Kind;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.metadata.GregorNodes;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.cluster.ClusterView.Status;
+import io.gregor.shared.secrets.JournalSecrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class ReportJson {
     public static byte[] ofJournal(List<JournalEntry> entries) {
         ArrayNode journal = MAPPER.createArrayNode();
         for (JournalEntry whole : entries) {
-            JournalEntry entry = whole.withoutSecrets();
+            JournalEntry entry = JournalSecrets.hiddenIn(whole);
             ObjectNode line = journal.addObject()
                     .put("number", entry.number())
                     .put("timeMs", entry.timeMs())
@@ -58,17 +59,16 @@ public final class ReportJson {
     public static List<JournalEntry> journal(byte[] json) {
         List<JournalEntry> entries = new ArrayList<>();
         for (JsonNode line : read(json)) {
-            entries.add(new JournalEntry(
-                            line.path("number").asLong(),
-                            line.path("timeMs").asLong(),
-                            line.path("who").asText(),
-                            line.path("source").asText(),
-                            Scope.valueOf(line.path("scope").asText()),
-                            values(line.path("before")),
-                            values(line.path("after")),
-                            line.path("result").asText(),
-                            line.path("ofSettings").asBoolean())
-                    .withoutSecrets());
+            entries.add(JournalSecrets.hiddenIn(new JournalEntry(
+                    line.path("number").asLong(),
+                    line.path("timeMs").asLong(),
+                    line.path("who").asText(),
+                    line.path("source").asText(),
+                    Scope.valueOf(line.path("scope").asText()),
+                    values(line.path("before")),
+                    values(line.path("after")),
+                    line.path("result").asText(),
+                    line.path("ofSettings").asBoolean())));
         }
         return entries;
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.cluster.ClusterNode;
-import io.gregor.internal.cluster.GregorNodes;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;

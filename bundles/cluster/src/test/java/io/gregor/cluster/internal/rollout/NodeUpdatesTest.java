@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.cluster.internal.rollout.SimulatedCluster.Load;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import io.gregor.internal.handover.ClusterUpdateState;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.resident.cluster.ClusterUpdateState;
 import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gregor.console.internal.access;
 
-import io.gregor.internal.admin.SettingRights;
+import io.gregor.shared.admin.SettingRights;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

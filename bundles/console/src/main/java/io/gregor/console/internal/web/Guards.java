@@ -1,8 +1,8 @@
 package io.gregor.console.internal.web;
 
-import io.gregor.internal.http.HttpAddresses;
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.keys.HttpAddresses;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;

@@ -1,7 +1,8 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.JournalSecrets;
+import io.gregor.shared.secrets.SecretKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ final class JournalSeal {
     /** Returns the line with all secrets hidden. A line that has none stays as it is. */
     JournalLine close(JournalLine line) {
         JournalEntry entry = line.entry();
-        JournalEntry hidden = entry.withoutSecrets();
+        JournalEntry hidden = JournalSecrets.hiddenIn(entry);
         JournalEntry kept = new JournalEntry(
                 entry.number(),
                 entry.timeMs(),

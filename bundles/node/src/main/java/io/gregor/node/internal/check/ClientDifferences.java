@@ -2,7 +2,7 @@ package io.gregor.node.internal.check;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.security.AclHosts;
+import io.gregor.shared.security.AclHosts;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;

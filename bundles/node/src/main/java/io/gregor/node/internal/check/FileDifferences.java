@@ -1,8 +1,8 @@
 package io.gregor.node.internal.check;
 
-import io.gregor.internal.config.Assignment;
-import io.gregor.node.internal.config.ConfigVariables;
+import io.gregor.internal.node.Assignment;
 import io.gregor.node.internal.config.KnownKeys;
+import io.gregor.node.internal.config.ProviderResolver;
 import io.gregor.node.internal.config.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class FileDifferences {
                 .filter(one -> !OF_DIRECTORY.matcher(one.key()).matches())
                 .forEach(this::reading);
         typed.literals().forEach((key, value) -> {
-            if (!ConfigVariables.areIn(value) && !value.isBlank()) {
+            if (!ProviderResolver.areIn(value) && !value.isBlank()) {
                 paths(key, value.strip(), kafkaDirectory, home);
             }
         });

@@ -1,6 +1,6 @@
 package io.gregor.node.internal.check;
 
-import io.gregor.internal.node.SecretValues;
+import io.gregor.shared.secrets.SecretValues;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

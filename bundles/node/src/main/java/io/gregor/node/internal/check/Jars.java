@@ -1,6 +1,6 @@
 package io.gregor.node.internal.check;
 
-import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.shared.properties.DeployFolder;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

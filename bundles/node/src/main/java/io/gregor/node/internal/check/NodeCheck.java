@@ -1,12 +1,12 @@
 package io.gregor.node.internal.check;
 
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.plugin.DeployFolder;
 import io.gregor.internal.storage.StorageFaultException;
 import io.gregor.node.internal.config.ClusterMistakes;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.directory.LogDirectories;
+import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.gregor.node.internal.check;
 
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.node.GregorConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.ListenerCheck;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

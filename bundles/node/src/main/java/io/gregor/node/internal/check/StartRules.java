@@ -2,7 +2,7 @@ package io.gregor.node.internal.check;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.node.internal.config.ConfigParser;
-import io.gregor.node.internal.config.ConfigVariables;
+import io.gregor.node.internal.config.ProviderResolver;
 import io.gregor.node.internal.config.Settings;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ final class StartRules {
     void setAside(String key) {
         Set<String> keys = new HashSet<>(Set.of(key));
         settings.literals().forEach((other, value) -> {
-            boolean needsProviders = other.startsWith("config.providers") || ConfigVariables.areIn(value);
+            boolean needsProviders = other.startsWith("config.providers") || ProviderResolver.areIn(value);
             if ((key.startsWith("config.providers") && needsProviders)
                     || (key.startsWith("remote.log.") && other.equals("remote.log.storage.system.enable"))) {
                 keys.add(other);

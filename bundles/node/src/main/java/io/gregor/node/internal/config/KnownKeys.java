@@ -1,7 +1,7 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.node.GregorConfigs;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.secrets.SecretKeys;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.config.Assignment;
-import io.gregor.internal.config.PropertiesFile;
-import io.gregor.internal.handover.NodeState;
-import io.gregor.internal.node.SecretKeys;
-import io.gregor.internal.node.SecretValues;
+import io.gregor.internal.node.Assignment;
+import io.gregor.internal.resident.node.NodeState;
+import io.gregor.shared.properties.PropertiesFile;
+import io.gregor.shared.secrets.SecretKeys;
+import io.gregor.shared.secrets.SecretValues;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -157,7 +157,7 @@ public final class Settings {
      */
     public Settings provided() {
         Map<String, String> found = new HashMap<>(provided);
-        found.putAll(ConfigVariables.lookUp(this));
+        found.putAll(ProviderResolver.lookUp(this));
         return new Settings(file, assignments, values, origins, found);
     }
 

@@ -1,6 +1,6 @@
 package io.gregor.node.internal.config;
 
-import io.gregor.internal.config.Assignment;
+import io.gregor.internal.node.Assignment;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,8 +2,8 @@ package io.gregor.node.internal.directory;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.storage.DiskAccess;
 import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.shared.disk.DiskAccess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package io.gregor.node.internal.directory;
 
-import io.gregor.internal.storage.DiskAccess;
+import io.gregor.shared.disk.DiskAccess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

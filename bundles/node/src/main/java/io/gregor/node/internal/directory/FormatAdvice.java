@@ -2,8 +2,8 @@ package io.gregor.node.internal.directory;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.node.SecretKeys;
 import io.gregor.node.internal.config.Settings;
+import io.gregor.shared.secrets.SecretKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

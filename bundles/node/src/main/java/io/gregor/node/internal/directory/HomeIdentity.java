@@ -1,7 +1,7 @@
 package io.gregor.node.internal.directory;
 
-import io.gregor.internal.storage.DiskAccess;
-import io.gregor.internal.storage.SmallFiles;
+import io.gregor.shared.disk.DiskAccess;
+import io.gregor.shared.disk.SmallFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.gregor.node.internal.directory;
 
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.storage.SmallFiles;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.disk.SmallFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

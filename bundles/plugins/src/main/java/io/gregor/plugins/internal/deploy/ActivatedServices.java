@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState.Holding;
+import io.gregor.internal.resident.plugins.PluginsState.Holding;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -2,8 +2,10 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.context.PluginBeans;
 import io.gregor.internal.context.PluginContext;
-import io.gregor.internal.handover.PluginsState;
-import io.gregor.internal.handover.PluginsState.PluginCode;
+import io.gregor.internal.handover.Handover;
+import io.gregor.internal.handover.LastingServices;
+import io.gregor.internal.resident.plugins.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.code.BundleWeaving;
 import io.gregor.plugins.internal.jar.JarIntake;
@@ -43,11 +45,11 @@ public final class BundleInstaller {
     private final LastingServices lasting;
     private final AtomicLong count;
 
-    BundleInstaller(BundleContext context, PluginCalls calls, PluginsState state) {
+    BundleInstaller(Handover handover, PluginCalls calls, PluginsState state) {
         this.plainCopies = new PlainCopies(state.work().plainCopies());
-        this.lasting = new LastingServices(context, state.services());
+        this.lasting = handover.services("plugins");
         this.count = state.work().count();
-        this.context = context;
+        this.context = handover.lasting();
         this.calls = calls;
         this.diagnosis = new ResolutionDiagnosis(context);
     }
@@ -62,7 +64,7 @@ public final class BundleInstaller {
                 plugin.installed(made); // so that it is uninstalled if its jars fail
                 plugin.installed(made, plainCopies.load(plugin.toString(), taken, new BundleCode(made)));
             } else {
-                lasting.weaveBundles();
+                BundleWeaving.offerTo(lasting);
                 plugin.installed(install(plugin, Files.newInputStream(taken.copy())));
             }
         } finally {

@@ -1,16 +1,16 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.change.PreparedChanges;
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.SecretValues;
 import io.gregor.internal.plugin.PluginClassUser;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import io.gregor.plugins.internal.named.BundleClassLoader;
 import io.gregor.plugins.internal.named.ConfiguredClass;
 import io.gregor.plugins.internal.named.LoadFailure;
+import io.gregor.shared.change.PreparedChanges;
+import io.gregor.shared.secrets.SecretValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.jar.JarIntake;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
@@ -34,17 +35,18 @@ public record DeployerParts(
      * @param config the configuration in effect; null until it is read
      */
     public static DeployerParts of(
-            BundleContext context,
+            Handover handover,
             ServiceComponentRuntime runtime,
             Path copies,
             LongSupplier swapTimeoutMs,
             Supplier<@Nullable NodeConfig> config,
             PluginsState state) {
         Time time = Time.SYSTEM;
+        BundleContext context = handover.lasting();
         PluginCalls calls = new PluginCalls(PluginCalls.LIMIT);
         ActivatedServices activated = new ActivatedServices(calls, state.work().held());
         ReadinessCheck readinessCheck = new ReadinessCheck(runtime, activated);
-        BundleInstaller installer = new BundleInstaller(context, calls, state);
+        BundleInstaller installer = new BundleInstaller(handover, calls, state);
         RoleServingStates servingStates = new RoleServingStates(state.bound());
         return new DeployerParts(
                 time,

@@ -1,10 +1,10 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.handover.PluginsState.PluginCode;
-import io.gregor.internal.handover.PluginsState.Snapshot;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.Snapshot;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState.Mark;
-import io.gregor.internal.handover.PluginsState.PluginCode;
-import io.gregor.internal.handover.PluginsState.PluginVersion;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.resident.plugins.PluginsState.Mark;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
+import io.gregor.internal.resident.plugins.PluginsState.PluginVersion;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.RefusedJarException;

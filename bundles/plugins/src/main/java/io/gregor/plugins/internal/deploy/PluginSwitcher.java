@@ -1,9 +1,9 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedJarException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState.Mark;
-import io.gregor.internal.handover.PluginsState.PluginCode;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.resident.plugins.PluginsState.Mark;
+import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

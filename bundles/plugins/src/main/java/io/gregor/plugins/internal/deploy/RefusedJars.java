@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState.Refusal;
-import io.gregor.internal.handover.PluginsState.Unaccepted;
+import io.gregor.internal.resident.plugins.PluginsState.Refusal;
+import io.gregor.internal.resident.plugins.PluginsState.Unaccepted;
 import io.gregor.plugins.internal.jar.JarIntake;
 import java.nio.file.Path;
 import java.util.ArrayList;

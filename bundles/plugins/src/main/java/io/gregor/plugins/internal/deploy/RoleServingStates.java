@@ -2,13 +2,13 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.FilterRow;
-import io.gregor.internal.handover.PluginsState.Bound;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.Plugins.RoleAccount;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingBundles.KeyAccount;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.resident.plugins.PluginsState.Bound;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

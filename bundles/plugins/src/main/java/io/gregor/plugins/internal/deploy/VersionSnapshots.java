@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState.Mark;
-import io.gregor.internal.handover.PluginsState.PluginVersion;
+import io.gregor.internal.resident.plugins.PluginsState.Mark;
+import io.gregor.internal.resident.plugins.PluginsState.PluginVersion;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.gregor.plugins.internal.jar;
 
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

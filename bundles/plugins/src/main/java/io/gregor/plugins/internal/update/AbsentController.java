@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Keeps an active controller that heartbeats cannot reach from fencing the brokers, whose sessions it goes on checking.
  * It resigns, as often as it is elected: another voter takes over, or the sessions begin anew. Owned by its thread.
  */
-record AbsentController(RaftClient<?> raft, NodeConfig config, BooleanSupplier isAbsent) {
+record AbsentController(Handover handover, RaftClient<?> raft, NodeConfig config, BooleanSupplier isAbsent) {
     private static final Logger LOGGER = LoggerFactory.getLogger(AbsentController.class);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -31,7 +31,9 @@ record AbsentController(RaftClient<?> raft, NodeConfig config, BooleanSupplier i
         services.call(NodeConfig.class, null, config -> config)
                 .filter(config -> config.roles().contains(Role.CONTROLLER))
                 .flatMap(config -> services.call(
-                        RaftManager.class, null, raft -> new AbsentController(raft.client(), config, isAbsent)))
+                        RaftManager.class,
+                        null,
+                        raft -> new AbsentController(services.handover(), raft.client(), config, isAbsent)))
                 .ifPresent(absent -> EngineThread.daemon("gregor-controller-absence", absent::run)
                         .start());
     }
@@ -39,7 +41,7 @@ record AbsentController(RaftClient<?> raft, NodeConfig config, BooleanSupplier i
     private void run() {
         long limitMs = config.values().getInt(KRaftConfigs.BROKER_SESSION_TIMEOUT_MS_CONFIG) / RESIGNATIONS_PER_SESSION;
         long sinceMs = Time.SYSTEM.hiResClockMs();
-        while (isAbsent.getAsBoolean() && Handover.NODE.isNodeRunning()) {
+        while (isAbsent.getAsBoolean() && handover.isNodeRunning()) {
             LeaderAndEpoch now = raft.leaderAndEpoch();
             long nowMs = Time.SYSTEM.hiResClockMs();
             if (nowMs - sinceMs >= limitMs && now.isLeader(config.nodeId())) {

@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.update;
 
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Updates.Change;
 import io.gregor.internal.plugin.Updates.Way;
 import io.gregor.plugins.internal.deploy.DeployerParts;
@@ -56,12 +57,12 @@ final class BundleUpdate {
         }
     }
 
-    BundleUpdate(BundleContext context, Deployment deployment, Consumer<String> progress) {
-        this.context = context;
+    BundleUpdate(Handover handover, Deployment deployment, Consumer<String> progress) {
+        this.context = handover.lasting();
         this.deployment = deployment;
         this.parts = deployment.parts();
         this.bundles = new NewBundles(context, parts);
-        this.services = NodeServices.of(context);
+        this.services = new NodeServices(handover);
         this.progress = progress;
         this.stopped = parts.state().work().stopped();
     }

@@ -40,15 +40,16 @@ public final class HandStops implements EventHook {
     @GuardedBy("this")
     private long lastAwayNs;
 
-    /** Looks services up through a context that outlives this one. */
-    public HandStops(BundleContext context) {
-        services = NodeServices.of(context);
+    public HandStops(Handover handover) {
+        services = new NodeServices(handover);
     }
 
     @Override
     public void event(BundleEvent event, Collection<BundleContext> listeners) {
         Bundle bundle = event.getBundle();
-        if (event.getType() == BundleEvent.STOPPING && Handover.NODE.isNodeRunning() && !Handover.NODE.isTrying()) {
+        if (event.getType() == BundleEvent.STOPPING
+                && services.handover().isNodeRunning()
+                && !services.handover().isUpdating()) {
             StatefulBundle.of(bundle.getSymbolicName())
                     .filter(stateful -> !stateful.equals(StatefulBundle.PLUGINS))
                     .ifPresent(stateful -> hold(bundle, stateful));
@@ -84,7 +85,7 @@ public final class HandStops implements EventHook {
             lastAwayNs = System.nanoTime();
         }
         boolean isLate = System.nanoTime() - lastAwayNs > TimeUnit.MILLISECONDS.toNanos(PluginSwitcher.READY_LIMIT_MS);
-        boolean isOver = !Handover.NODE.isNodeRunning() || isLate || (!isStopping && now.isWhole());
+        boolean isOver = !services.handover().isNodeRunning() || isLate || (!isStopping && now.isWhole());
         if (isOver) {
             now.open();
             pause = null;

@@ -3,8 +3,8 @@ package io.gregor.plugins.internal.update;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.plugin.NamedService;
 import io.gregor.plugins.internal.deploy.BundleInstaller;
+import io.gregor.shared.plugin.NamedService;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -25,28 +25,28 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /** Looks up the node's services afresh each time, since an update replaces them, and maybe this bundle too. Immutable. */
-record NodeServices(BundleContext context) {
+record NodeServices(Handover handover) {
 
     private static final List<String> SHARED_TYPES =
             List.of("io.gregor.internal.", "io.gregor.api.", "org.apache.kafka.");
 
     private static final Set<String> CLIENT_TAGS = Set.of("ip", "user", "client-id", "client-instance-id");
 
-    /** Uses a context that outlives the given one. */
-    static NodeServices of(BundleContext own) {
-        return new NodeServices(Handover.NODE.lasting(own));
+    /** One that outlives this bundle. */
+    BundleContext context() {
+        return handover.lasting();
     }
 
     /** Calls the service of a role, or with null the one of the node. Empty if there is none. */
     <S, R> Optional<R> call(Class<S> type, @Nullable Role role, Function<S, R> call) {
         String filter = role == null ? null : "(" + Role.PROPERTY + "=" + role.property() + ")";
         for (ServiceReference<?> reference : find(type.getName(), filter)) {
-            Object service = context.getService(reference);
+            Object service = context().getService(reference);
             if (service != null) {
                 try {
                     return Optional.of(call.apply(type.cast(service)));
                 } finally {
-                    context.ungetService(reference);
+                    context().ungetService(reference);
                 }
             }
         }
@@ -65,8 +65,8 @@ record NodeServices(BundleContext context) {
     void keepInUse(Bundle user, Overlap overlap) {
         ServiceReference<?>[] used = user.getServicesInUse();
         for (ServiceReference<?> reference : Objects.requireNonNullElse(used, new ServiceReference<?>[0])) {
-            if (context.getService(reference) != null) {
-                overlap.atEnd(() -> context.ungetService(reference));
+            if (context().getService(reference) != null) {
+                overlap.atEnd(() -> context().ungetService(reference));
             }
         }
     }
@@ -119,7 +119,7 @@ record NodeServices(BundleContext context) {
 
     private List<ServiceReference<?>> find(@Nullable String type, @Nullable String filter) {
         try {
-            ServiceReference<?>[] found = context.getAllServiceReferences(type, filter);
+            ServiceReference<?>[] found = context().getAllServiceReferences(type, filter);
             return found == null ? List.of() : List.of(found);
         } catch (InvalidSyntaxException wrongFilter) {
             throw new IllegalStateException("filter=" + filter, wrongFilter);

@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
+import io.gregor.internal.handover.UpdateInProgress;
 import io.gregor.internal.node.Role;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.PluginBundle;
@@ -110,7 +110,7 @@ final class Renewal implements Takeover {
     private void exchangeInPause(RequestPause during) throws RefusedJarException {
         long beganMs = patient.begin(during, holds);
         long drainMs = nowMs() - beganMs;
-        exchange(during, this::stopOld, Pair::next);
+        exchange(during, Overlap.NONE, this::stopOld, Pair::next);
         long pauseMs = nowMs() - beganMs;
         during.open();
         LOGGER.info("bundles serve: bundles={} pauseMs={} drainMs={}", name(), pauseMs, drainMs);
@@ -125,12 +125,7 @@ final class Renewal implements Takeover {
         long beganMs = patient.begin(during, Hold.SETTINGS);
         during.keepDispatch();
         pairs.forEach(pair -> services.keepInUse(NewBundles.bundle(pair.old()), overlap));
-        Handover.NODE.overlap(overlap);
-        try {
-            exchange(during, this::stopOld, Pair::next);
-        } finally {
-            Handover.NODE.overlap(Overlap.NONE);
-        }
+        exchange(during, overlap, this::stopOld, Pair::next);
 
         if (!calls.stream().allMatch(SelfCall::isAnswered)) {
             during.closeTrial();
@@ -149,10 +144,10 @@ final class Renewal implements Takeover {
         }
     }
 
-    private void exchange(RequestPause during, Stop stop, Function<Pair, PluginBundle> coming)
+    private void exchange(RequestPause during, Overlap overlapping, Stop stop, Function<Pair, PluginBundle> coming)
             throws RefusedJarException {
         hasStopped = true;
-        Handover.NODE.onRefusal(refusals::add);
+        services.handover().begin(new UpdateInProgress(overlapping, refusals::add));
         try {
             for (int index = pairs.size() - 1; index >= 0; index--) {
                 stop.accept(pairs.get(index));
@@ -169,7 +164,7 @@ final class Renewal implements Takeover {
             awaitWhole(during, coming, beganMs);
             metricsBefore = null;
         } finally {
-            Handover.NODE.onRefusal(null);
+            services.handover().end();
         }
     }
 
@@ -213,7 +208,7 @@ final class Renewal implements Takeover {
                 pairs.forEach(pair -> bundles.uninstall(pair.next()));
             } else {
                 during.force(holds);
-                exchange(during, this::removeNext, Pair::old);
+                exchange(during, Overlap.NONE, this::removeNext, Pair::old);
             }
         } finally {
             if (during != null) {

@@ -1,6 +1,5 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.RequestGate;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ final class RequestPause {
 
     private final NodeServices services;
     private final Set<String> offered;
-    private final List<String> untakenBefore = Handover.NODE.untaken();
+    private final List<String> untakenBefore;
 
     /** The gates read this, also those of a transport that starts meanwhile. */
     private final Map<Role, IntPredicate> held = new ConcurrentHashMap<>();
@@ -43,6 +42,7 @@ final class RequestPause {
     /** Notes what the node offers now. */
     RequestPause(NodeServices services) {
         this.services = services;
+        this.untakenBefore = services.handover().untaken();
         this.offered = services.offered();
     }
 
@@ -107,7 +107,7 @@ final class RequestPause {
 
     /** The state that nobody has taken since the pause began. */
     List<String> untaken() {
-        List<String> untaken = new ArrayList<>(Handover.NODE.untaken());
+        List<String> untaken = new ArrayList<>(services.handover().untaken());
         untaken.removeAll(untakenBefore);
         return untaken;
     }

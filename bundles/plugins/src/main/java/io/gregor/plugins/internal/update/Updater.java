@@ -1,8 +1,9 @@
 package io.gregor.plugins.internal.update;
 
-import io.gregor.internal.handover.PluginsState.Releases;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.resident.plugins.PluginsState.Releases;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.RefusedJarException;
@@ -48,12 +49,13 @@ public final class Updater implements Updates {
      * @throws RefusedJarException if the node does not run from a complete distribution
      */
     public Updater(
-            BundleContext context,
+            Handover handover,
             Deployment deployment,
             Trials trials,
             DeployerQueue deployer,
             BooleanSupplier isNodeReady)
             throws RefusedJarException, IOException {
+        BundleContext context = handover.lasting();
         this.framework = context.getBundle(Constants.SYSTEM_BUNDLE_ID);
         this.deployment = deployment;
         this.trials = trials;
@@ -68,7 +70,7 @@ public final class Updater implements Updates {
                 Path.of(distribution),
                 Path.of(installed == null ? distribution : installed),
                 releases.known());
-        bundles = new BundleUpdate(context, deployment, progress::set);
+        bundles = new BundleUpdate(handover, deployment, progress::set);
 
         deployer.submit(store::tidy, () -> {});
     }

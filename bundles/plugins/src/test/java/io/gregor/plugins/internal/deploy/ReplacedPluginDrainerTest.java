@@ -2,11 +2,12 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.testing.Fake;
+import io.gregor.testing.Handovers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,6 @@ import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.BundleContext;
 import org.osgi.framework.Version;
 
 class ReplacedPluginDrainerTest {
@@ -32,7 +32,7 @@ class ReplacedPluginDrainerTest {
     private final ReplacedPluginDrainer drainer = new ReplacedPluginDrainer(
             servingStates,
             new ActivatedServices(plugins, new HashMap<>()),
-            new BundleInstaller(Fake.of(BundleContext.class, Map.of()), plugins, PluginsState.empty()),
+            new BundleInstaller(Handovers.ofStoppingNode(), plugins, PluginsState.empty()),
             Fake.of(Time.class, (proxy, method, arguments) -> nowNs),
             () -> SWAP_TIMEOUT_MS);
 
@@ -88,7 +88,7 @@ class ReplacedPluginDrainerTest {
         ReplacedPluginDrainer hasty = new ReplacedPluginDrainer(
                 servingStates,
                 new ActivatedServices(impatient, new HashMap<>()),
-                new BundleInstaller(Fake.of(BundleContext.class, Map.of()), impatient, PluginsState.empty()),
+                new BundleInstaller(Handovers.ofStoppingNode(), impatient, PluginsState.empty()),
                 Time.SYSTEM,
                 () -> SWAP_TIMEOUT_MS);
         PluginBundle hanging = stock(mayStop);

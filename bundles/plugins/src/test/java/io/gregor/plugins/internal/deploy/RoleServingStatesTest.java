@@ -2,11 +2,11 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

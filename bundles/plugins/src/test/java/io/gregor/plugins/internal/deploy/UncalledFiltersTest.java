@@ -3,9 +3,9 @@ package io.gregor.plugins.internal.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.api.RequestFilter;
-import io.gregor.internal.handover.PluginsState;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;

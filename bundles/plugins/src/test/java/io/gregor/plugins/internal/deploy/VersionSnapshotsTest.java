@@ -2,15 +2,15 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.testing.Fake;
+import io.gregor.testing.Handovers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.osgi.framework.BundleContext;
 import org.osgi.framework.Version;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
@@ -63,7 +63,7 @@ class VersionSnapshotsTest {
 
     private static VersionSnapshots empty() {
         DeployerParts parts = DeployerParts.of(
-                Fake.of(BundleContext.class, Map.of()),
+                Handovers.ofStoppingNode(),
                 Fake.of(ServiceComponentRuntime.class, Map.of()),
                 Path.of("unused"),
                 () -> 0,

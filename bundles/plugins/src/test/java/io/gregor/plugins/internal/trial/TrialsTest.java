@@ -2,8 +2,9 @@ package io.gregor.plugins.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.BundleManifest;
@@ -87,7 +88,8 @@ class TrialsTest {
         BundleContext context = context();
         ServiceComponentRuntime runtime =
                 Fake.of(ServiceComponentRuntime.class, Map.of("getComponentDescriptionDTOs", List.of()));
-        DeployerParts usual = DeployerParts.of(context, runtime, home, () -> 0, () -> null, PluginsState.empty());
+        DeployerParts usual = DeployerParts.of(
+                new Handover(() -> false, context), runtime, home, () -> 0, () -> null, PluginsState.empty());
         DeployerParts parts = new DeployerParts(
                 time(),
                 usual.calls(),

@@ -3,7 +3,7 @@ package io.gregor.shell.internal.change;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.SecretKeys;
+import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.listener.ListenerKeys;
 import java.util.Map;

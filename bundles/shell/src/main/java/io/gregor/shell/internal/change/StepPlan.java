@@ -2,7 +2,7 @@ package io.gregor.shell.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.change.ThreadCounts;
+import io.gregor.shared.change.ThreadCounts;
 import io.gregor.shell.internal.CurrentSettings;
 import java.util.List;
 import java.util.Map;

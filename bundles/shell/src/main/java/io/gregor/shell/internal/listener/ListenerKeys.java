@@ -1,6 +1,6 @@
 package io.gregor.shell.internal.listener;
 
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
