@@ -1,7 +1,8 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.switching.ActivatedServices;
 import io.gregor.plugins.internal.switching.BundleInstaller;
@@ -43,16 +44,17 @@ public record DeployerParts(
      */
     public static DeployerParts of(
             Time time,
-            BundleContext context,
+            Handover handover,
             ServiceComponentRuntime runtime,
             Path copies,
             LongSupplier swapTimeoutMs,
             Supplier<@Nullable NodeConfig> config,
             PluginsState state) {
+        BundleContext context = handover.lasting();
         PluginCalls calls = new PluginCalls(PluginCalls.LIMIT);
         ActivatedServices activated = new ActivatedServices(calls, state.work().held());
         ReadinessCheck readinessCheck = new ReadinessCheck(runtime, activated);
-        BundleInstaller installer = new BundleInstaller(context, calls, state);
+        BundleInstaller installer = new BundleInstaller(handover, calls, state);
         RoleServingStates servingStates = new RoleServingStates(state.bound());
         ReplacedPluginDrainer drainer =
                 new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs);

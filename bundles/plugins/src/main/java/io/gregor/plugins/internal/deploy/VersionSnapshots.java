@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.handover.PluginsState.Mark;
-import io.gregor.internal.handover.PluginsState.PluginVersion;
+import io.gregor.internal.resident.plugins.PluginsState.Mark;
+import io.gregor.internal.resident.plugins.PluginsState.PluginVersion;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import java.util.ArrayList;

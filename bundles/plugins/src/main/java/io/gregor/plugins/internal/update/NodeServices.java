@@ -4,10 +4,10 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.plugin.NamedService;
 import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.plugins.internal.switching.BundleInstaller;
+import io.gregor.shared.plugin.NamedService;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -56,12 +56,12 @@ record NodeServices(BundleContext context, Handover handover, Time time, BiConsu
     <S, R> Optional<R> call(Class<S> type, @Nullable Role role, Function<S, R> call) {
         String filter = role == null ? null : "(" + Role.PROPERTY + "=" + role.property() + ")";
         for (ServiceReference<?> reference : find(type.getName(), filter)) {
-            Object service = context.getService(reference);
+            Object service = context().getService(reference);
             if (service != null) {
                 try {
                     return Optional.of(call.apply(type.cast(service)));
                 } finally {
-                    context.ungetService(reference);
+                    context().ungetService(reference);
                 }
             }
         }
@@ -80,8 +80,8 @@ record NodeServices(BundleContext context, Handover handover, Time time, BiConsu
     void keepInUse(Bundle user, Overlap overlap) {
         ServiceReference<?>[] used = user.getServicesInUse();
         for (ServiceReference<?> reference : Objects.requireNonNullElse(used, new ServiceReference<?>[0])) {
-            if (context.getService(reference) != null) {
-                overlap.atEnd(() -> context.ungetService(reference));
+            if (context().getService(reference) != null) {
+                overlap.atEnd(() -> context().ungetService(reference));
             }
         }
     }
@@ -143,7 +143,7 @@ record NodeServices(BundleContext context, Handover handover, Time time, BiConsu
 
     private List<ServiceReference<?>> find(@Nullable String type, @Nullable String filter) {
         try {
-            ServiceReference<?>[] found = context.getAllServiceReferences(type, filter);
+            ServiceReference<?>[] found = context().getAllServiceReferences(type, filter);
             return found == null ? List.of() : List.of(found);
         } catch (InvalidSyntaxException wrongFilter) {
             throw new IllegalStateException("filter=" + filter, wrongFilter);

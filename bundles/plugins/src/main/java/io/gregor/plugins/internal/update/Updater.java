@@ -2,9 +2,9 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.PluginsState.Releases;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.resident.plugins.PluginsState.Releases;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.RefusedChangeException;

@@ -2,17 +2,17 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.testing.Fake;
+import io.gregor.testing.Handovers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.Test;
-import org.osgi.framework.BundleContext;
 import org.osgi.framework.Version;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 

@@ -2,9 +2,10 @@ package io.gregor.plugins.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Figure;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.BundleManifest;
