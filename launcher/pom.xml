@@ -45,19 +45,11 @@
       <scope>compile</scope>
     </dependency>
 
-    <!-- lib/shell/: for gregor shell on a terminal -->
+    <!-- tools/: not on the class path of a node. Only EmbeddedNode, which runs in a test's JVM, uses it. -->
     <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-reader</artifactId>
-      <version>${jline.version}</version>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal-jni</artifactId>
-      <version>${jline.version}</version>
-      <scope>runtime</scope>
-      <optional>true</optional>
+      <groupId>io.gregor</groupId>
+      <artifactId>tools</artifactId>
+      <version>${project.version}</version>
     </dependency>
 
     <!-- bundles/: src/main/assembly/gregor.xml says at which start level -->
@@ -389,6 +381,9 @@
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/gregor/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/gregor/tools</directory>
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/gregor/docs</directory>

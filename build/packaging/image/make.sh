@@ -75,7 +75,7 @@ gregor_layer() {
   local root=$1 from=$here/image
   copy_distribution "$root/opt/gregor"
   install -D -m 755 "$from/gregor" "$root/usr/bin/gregor"
-  install -D -m 644 -t "$root/opt/gregor/container" "$from"/{configure.sh,server.properties}
+  install -D -m 644 -t "$root/opt/gregor/container" "$from"/{kafka-env-to-properties.sh,server.properties}
   mkdir -p "$root"/{tmp,etc/kafka/{docker,secrets},mnt/shared/{config,plugins},var/lib/{gregor,kafka/data}}
   # Compose files that wrap the start of apache/kafka call this path.
   printf '#!/bin/sh\nexec /usr/bin/gregor start "$@"\n' >"$root/etc/kafka/docker/run"

@@ -23,12 +23,14 @@
         <include>deploy/README</include>
         <include>examples/**</include>
         <include>lib/**</include>
+        <include>tools/**</include>
         <include>docs/**</include>
         <include>licenses/**</include>
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>README.md</include>
         <include>SECURITY.md</include>
+        <include>CHANGELOG.md</include>
         <include>sbom.json</include>
       </includes>
     </fileSet>

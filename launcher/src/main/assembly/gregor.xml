@@ -14,7 +14,11 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>src/main/completion</directory>
+      <directory>../tools/src/main/completion</directory>
+      <outputDirectory>tools</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/previous-paths</directory>
       <outputDirectory>lib/shell</outputDirectory>
     </fileSet>
     <fileSet>
@@ -37,6 +41,7 @@
         <include>NOTICE</include>
         <include>README.md</include>
         <include>SECURITY.md</include>
+        <include>CHANGELOG.md</include>
         <include>docs/**</include>
       </includes>
     </fileSet>
@@ -81,9 +86,17 @@
         <include>ch.qos.logback:*</include>
       </includes>
     </dependencySet>
+    <!-- Never in a node, so an update does not compare this folder. -->
+    <dependencySet>
+      <outputDirectory>tools</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>io.gregor:tools</include>
+      </includes>
+    </dependencySet>
     <!-- Only on the class path of gregor shell on a terminal. -->
     <dependencySet>
-      <outputDirectory>lib/shell</outputDirectory>
+      <outputDirectory>tools/jline</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
         <include>org.jline:*</include>

@@ -2,6 +2,7 @@ package io.gregor.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gregor.tools.shell.NodeSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -77,15 +78,15 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Runs a command in the node's shell and waits for it to finish.
+     * Runs a command in the node's shell and waits for it to finish. Needs the jar of {@code tools} on the class path.
      *
      * @throws UncheckedIOException if the shell cannot be reached
      */
     public Answer shell(String command) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(output, false, UTF_8);
         try {
-            int status =
-                    ShellClient.send(home.resolve("run/gregor.sock"), command, new PrintStream(output, false, UTF_8));
+            int status = NodeSocket.of(home).send(List.of(command), both, both);
             return new Answer(status, output.toString(UTF_8));
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);

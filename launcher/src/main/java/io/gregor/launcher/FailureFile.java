@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -31,22 +29,11 @@ final class FailureFile {
             locked.getChannel().tryLock();
             locked.write(reason.getBytes(UTF_8));
         } catch (IOException fault) {
-            // No static logger: the shell's client uses this class and does not set up logging.
             LoggerFactory.getLogger(FailureFile.class).debug("the reason cannot be written: file={}", file, fault);
         }
     }
 
     void delete() throws IOException {
         Files.deleteIfExists(file);
-    }
-
-    /** If the node has failed, waits for the end of its process and returns the reason. */
-    Optional<String> awaitReason() {
-        try (FileChannel channel = FileChannel.open(file)) {
-            channel.lock(0, Long.MAX_VALUE, true);
-            return Optional.of(Files.readString(file)).filter(reason -> !reason.isEmpty());
-        } catch (IOException noFailure) {
-            return Optional.empty();
-        }
     }
 }

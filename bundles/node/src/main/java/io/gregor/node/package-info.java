@@ -1,6 +1,6 @@
 /**
- * The components that start first and give the other bundles the node's configuration and identity, and the commands
- * format, check and demo. Their implementation is in the packages below {@code internal}.
+ * The components that start first and give the other bundles the node's configuration and identity. Their
+ * implementation is in the packages below {@code internal}.
  */
 @NullMarked
 package io.gregor.node;

@@ -1,5 +1,8 @@
 package io.gregor.node.internal.config;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Settings or log directories are unusable, so the node refuses the start or the change. The message is for the
  * operator: it names the problem, the value and the fix. Immutable.
@@ -7,7 +10,26 @@ package io.gregor.node.internal.config;
 public final class InvalidSettingsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final @Nullable String key;
+    private final @Nullable String suggestion;
+
     public InvalidSettingsException(String message) {
+        this(message, null, null);
+    }
+
+    InvalidSettingsException(String message, @Nullable String key, @Nullable String suggestion) {
         super(message);
+        this.key = key;
+        this.suggestion = suggestion;
+    }
+
+    /** The refused key, as typed. It is not set if its default is refused. Empty if no setting is to blame. */
+    public Optional<String> key() {
+        return Optional.ofNullable(key);
+    }
+
+    /** The known key that a mistyped one was probably meant to be. */
+    public Optional<String> suggestion() {
+        return Optional.ofNullable(suggestion);
     }
 }

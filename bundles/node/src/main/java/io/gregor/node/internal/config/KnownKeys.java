@@ -150,7 +150,7 @@ public final class KnownKeys {
         if (meant.isPresent()) {
             String prefix = key.substring(0, key.length() - bare.length());
             String claim = "is not a known key: did you mean " + prefix + meant.get() + "?" + cause(key);
-            throw settings.refusal(key, null, claim);
+            throw new InvalidSettingsException(settings.describe(key, claim), key, prefix + meant.get());
         }
         if (key.startsWith(OWN_NAMESPACE)) {
             throw settings.refusal(

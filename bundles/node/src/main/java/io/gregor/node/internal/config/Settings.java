@@ -284,7 +284,8 @@ public final class Settings {
      * @param claim the rule that the value breaks, such as {@code must be >= 1}
      */
     public InvalidSettingsException refusal(String key, @Nullable Object effective, String claim) {
-        return new InvalidSettingsException(describe(isSet(key) ? key : effectiveKey(key), effective, claim));
+        String blamed = isSet(key) ? key : effectiveKey(key);
+        return new InvalidSettingsException(describe(blamed, effective, claim), blamed, null);
     }
 
     /** A refusal for which no key can be blamed. */

@@ -28,9 +28,9 @@ final class TypingMistakes {
                 .filter(key -> !settings.isSet(key))
                 .flatMap(missing -> settings.typed().stream().filter(typed -> hides(typed, missing)));
         return Stream.concat(named, causes)
-                .flatMap(typed -> describe(settings, typed).stream())
+                .flatMap(typed -> describe(settings, typed).stream()
+                        .map(mistake -> new InvalidSettingsException(mistake, typed.key(), null)))
                 .findFirst()
-                .map(InvalidSettingsException::new)
                 .orElse(refusal);
     }
 

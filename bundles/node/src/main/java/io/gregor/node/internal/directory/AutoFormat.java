@@ -28,12 +28,12 @@ import org.slf4j.LoggerFactory;
  * Formats the empty directories of a node that is a cluster of its own, with a new cluster id. A node that joins others
  * needs their cluster id, which only the operator knows. Owned by the thread that starts the node.
  */
-final class AutoFormat {
+public final class AutoFormat {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.FirstFormat");
 
     private final NodeConfig config;
 
-    AutoFormat(NodeConfig config) {
+    public AutoFormat(NodeConfig config) {
         this.config = config;
     }
 
@@ -61,7 +61,7 @@ final class AutoFormat {
     }
 
     /** Checks the unformatted directories. On a full disk Kafka's formatter leaves empty files and reports success. */
-    static void requireWritable(NodeConfig config) {
+    public static void requireWritable(NodeConfig config) {
         LogDirectories.sorted(config).stream()
                 .map(Path::of)
                 .filter(directory -> Files.notExists(DirectoryContent.metaFile(directory)))
@@ -69,7 +69,7 @@ final class AutoFormat {
     }
 
     /** Configures Kafka's formatter. The caller sets the cluster id and the initial controllers. */
-    static Formatter formatter(NodeConfig config, PrintStream out) {
+    public static Formatter formatter(NodeConfig config, PrintStream out) {
         Formatter formatter = new Formatter()
                 .setPrintStream(out)
                 .setNodeId(config.nodeId())
@@ -85,18 +85,18 @@ final class AutoFormat {
     }
 
     /** Returns this node as the only initial voter of a dynamic quorum. */
-    static DynamicVoters ownVoters(NodeConfig config) {
+    public static DynamicVoters ownVoters(NodeConfig config) {
         Endpoint endpoint = config.advertisedListeners(Role.CONTROLLER).get(0);
         return DynamicVoters.parse(
                 config.nodeId() + "@" + endpoint.host() + ":" + endpoint.port() + ":" + Uuid.randomUuid());
     }
 
-    boolean isDynamic() {
+    public boolean isDynamic() {
         return new QuorumConfig(config.values()).voters().isEmpty();
     }
 
     /** Whether this node is the only controller. */
-    boolean isAlone() {
+    public boolean isAlone() {
         if (!config.roles().contains(Role.CONTROLLER)) {
             return false;
         }

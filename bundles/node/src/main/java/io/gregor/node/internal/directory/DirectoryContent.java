@@ -19,7 +19,7 @@ import org.apache.kafka.snapshot.Snapshots;
 import org.apache.kafka.storage.internals.log.LocalLog;
 
 /** Reads what a log directory holds, without changing it. Immutable. */
-final class DirectoryContent {
+public final class DirectoryContent {
     static final String METADATA_LOG = LocalLog.logDirName(Topic.CLUSTER_METADATA_TOPIC_PARTITION);
 
     /** What file systems and storage appliances put on a new volume, such as .zfs, .snapshot, #recycle or @eaDir. */
@@ -31,12 +31,12 @@ final class DirectoryContent {
 
     private DirectoryContent() {}
 
-    static Path metaFile(Path directory) {
+    public static Path metaFile(Path directory) {
         return directory.resolve(MetaPropertiesEnsemble.META_PROPERTIES_NAME);
     }
 
     /** Kafka's parser takes a file without any known key for one of a ZooKeeper broker; this one refuses it. */
-    static MetaProperties parse(Path file) throws IOException {
+    public static MetaProperties parse(Path file) throws IOException {
         Properties properties = PropertiesUtils.readPropertiesFile(file.toString());
         if (!properties.containsKey("version") && !properties.containsKey("broker.id")) {
             throw new IOException("version was not found.");
@@ -45,7 +45,7 @@ final class DirectoryContent {
     }
 
     /** Returns the sorted names in a directory without those of the file system; none if it is missing. */
-    static List<String> entries(Path directory) {
+    public static List<String> entries(Path directory) {
         try (Stream<Path> found = Files.list(directory)) {
             return found.map(path -> String.valueOf(path.getFileName()))
                     .filter(name -> !OF_FILE_SYSTEM.matcher(name).matches())
@@ -59,7 +59,7 @@ final class DirectoryContent {
     }
 
     /** Whether this is a folder with a segment that is not empty. */
-    static boolean hasSegments(Path folder) {
+    public static boolean hasSegments(Path folder) {
         File[] segments = folder.toFile().listFiles(file -> file.getName().endsWith(".log") && file.length() > 0);
         return segments != null && segments.length > 0;
     }

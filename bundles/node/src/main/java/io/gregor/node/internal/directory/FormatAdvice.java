@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes the {@code gregor format} command for this node, so that it can be pasted into a shell. Immutable. */
-record FormatAdvice(NodeConfig config, Settings settings) {
-    static final String LOSS_OF_METADATA =
+public record FormatAdvice(NodeConfig config, Settings settings) {
+    public static final String LOSS_OF_METADATA =
             "as the only voter, this node then starts without the cluster's topics, users"
                     + " and ACLs, and nodes that have them refuse it; docs/operate/cluster.md says how to keep them";
 
-    static final String OBSERVER = "an observer that does not vote, until remove-controller has removed its previous"
+    public static final String OBSERVER = "an observer that does not vote, until remove-controller has removed its previous"
             + " directory id and add-controller has added the new one; its start prints both commands";
 
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");

@@ -20,8 +20,8 @@ import org.apache.kafka.metadata.properties.PropertiesUtils;
  *
  * @param directories the id of each log directory and of the metadata directory, by its absolute path
  */
-record HomeIdentity(String clusterId, Map<Path, Uuid> directories) {
-    static final String FILE_NAME = "identity.properties";
+public record HomeIdentity(String clusterId, Map<Path, Uuid> directories) {
+    public static final String FILE_NAME = "identity.properties";
 
     private static final String VERSION = "version";
     private static final String CURRENT_VERSION = "1";
@@ -29,7 +29,7 @@ record HomeIdentity(String clusterId, Map<Path, Uuid> directories) {
     private static final String DIRECTORY = "directory.";
 
     /** Returns nothing for a home that remembers no cluster yet. */
-    static Optional<HomeIdentity> read(Path home) {
+    public static Optional<HomeIdentity> read(Path home) {
         Path file = home.resolve(FILE_NAME);
         SmallFiles.requireIntact(
                 file,
@@ -60,7 +60,7 @@ record HomeIdentity(String clusterId, Map<Path, Uuid> directories) {
     }
 
     /** Replaces the file atomically. Paths inside the home are stored relative to it, so that the home can be moved. */
-    void write(Path home) {
+    public void write(Path home) {
         Properties properties = new Properties();
         properties.setProperty(VERSION, CURRENT_VERSION);
         properties.setProperty(CLUSTER_ID, clusterId);

@@ -300,7 +300,7 @@ public final class LogDirectories {
     }
 
     /** All directories of a configuration, in Kafka's order for formatting. */
-    static List<String> sorted(NodeConfig config) {
+    public static List<String> sorted(NodeConfig config) {
         Set<String> all = new TreeSet<>();
         config.logDirs().forEach(directory -> all.add(directory.toString()));
         all.add(config.metadataLogDir().toString());

@@ -1,0 +1,115 @@
+package io.gregor.tools.check;
+
+import io.gregor.node.internal.config.DefaultFile;
+import io.gregor.node.internal.config.InvalidSettingsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The command line of {@code gregor check}. Owned by the main thread. */
+public final class CheckArguments {
+    public static final String USAGE =
+            """
+            usage: gregor check [FILE] [--override KEY=VALUE]... [--home DIR]
+                   gregor check --from-kafka FILE [OPTION]...
+
+            Reads a configuration with the rules of a start, and lists all findings. It starts no node,
+            binds no port and writes no file, so it can run beside a running node.
+
+              FILE                     a properties file (default: as for gregor start)
+              --override KEY=VALUE     overrides a value of the file; may be repeated
+              --home DIR               the home with which Gregor will start
+              --from-kafka             FILE is a Kafka node's: also tells what Gregor would do differently
+
+            with --from-kafka:
+              --pid PID                Kafka's process, for its JVM options, class path and overrides (Linux)
+              --kafka-home DIR         Kafka's installation, for the plugins in libs/ (default: found above FILE)
+              --bootstrap-server ADDR  HOST:PORT of a broker, to ask which groups and transactions are in use
+              --command-config FILE    the client properties for that, as for Kafka's tools
+
+            exit status: 0 nothing stops the start or the move, 1 something does, 2 the check could not be made
+
+            examples:
+              gregor check /etc/gregor/server.properties --home /var/lib/gregor
+              gregor check --from-kafka /opt/kafka/config/server.properties --pid 4711
+            """;
+
+    final List<String> overrides = new ArrayList<>();
+    Path file = DefaultFile.path();
+    boolean isFromKafka;
+
+    @Nullable
+    String pid;
+
+    @Nullable
+    Path kafkaHome;
+
+    @Nullable
+    String bootstrapServer;
+
+    @Nullable
+    Path commandConfig;
+
+    private boolean hasFile;
+
+    private CheckArguments() {}
+
+    /** Throws an {@link InvalidSettingsException} for arguments that are not understood. */
+    public static CheckArguments parse(List<String> args) {
+        CheckArguments parsed = new CheckArguments();
+        Deque<String> rest = new ArrayDeque<>(args);
+        while (!rest.isEmpty()) {
+            String word = rest.pop();
+            int equals = word.indexOf('=');
+            if (word.startsWith("-") && equals > 0) {
+                rest.push(word.substring(equals + 1));
+                word = word.substring(0, equals);
+            }
+            parsed.take(word, rest);
+        }
+        parsed.validate();
+        return parsed;
+    }
+
+    private void take(String word, Deque<String> rest) {
+        switch (word) {
+            case "--from-kafka" -> isFromKafka = true;
+            case "--override" -> overrides.add(value(word, rest));
+            case "--pid" -> pid = value(word, rest);
+            case "--kafka-home" -> kafkaHome = Path.of(value(word, rest));
+            case "--bootstrap-server" -> bootstrapServer = value(word, rest);
+            case "--command-config" -> commandConfig = Path.of(value(word, rest));
+            default -> {
+                require(!word.startsWith("-"), "unknown option=" + word);
+                require(!hasFile, "only one FILE can be checked, and a setting needs --override");
+                file = Path.of(word);
+                hasFile = true;
+            }
+        }
+    }
+
+    private void validate() {
+        require(hasFile || !isFromKafka, "--from-kafka needs the FILE with which the Kafka node starts");
+        require(
+                isFromKafka || (pid == null && kafkaHome == null && bootstrapServer == null),
+                "--pid, --kafka-home and --bootstrap-server need --from-kafka");
+        require(commandConfig == null || bootstrapServer != null, "--command-config needs --bootstrap-server");
+        require(pid == null || pid.matches("\\d+"), "--pid must be the number of one process");
+        require(kafkaHome == null || Files.isDirectory(kafkaHome), "--kafka-home=" + kafkaHome + " is not a directory");
+    }
+
+    private static String value(String option, Deque<String> rest) {
+        require(!rest.isEmpty() && !rest.getFirst().startsWith("--"), option + " needs a value");
+        return rest.pop();
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new InvalidSettingsException(otherwise + "; see gregor check --help");
+        }
+    }
+}

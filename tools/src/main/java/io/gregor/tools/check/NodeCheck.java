@@ -1,0 +1,169 @@
+package io.gregor.tools.check;
+
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.plugin.DeployFolder;
+import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.node.internal.config.ClusterMistakes;
+import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.node.internal.config.Settings;
+import io.gregor.node.internal.directory.LogDirectories;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.properties.MetaPropertiesEnsemble;
+import org.apache.kafka.server.common.serialization.MetadataParseException;
+
+/** One run of {@code gregor check}: its steps in their order. Owned by the main thread. */
+public final class NodeCheck {
+    private final CheckArguments arguments;
+    private final Path home;
+    private final Map<String, String> environment;
+    private final PrintStream progress;
+    private final Launch launch;
+    private final Findings findings;
+    private String clusterId = "";
+
+    public NodeCheck(CheckArguments arguments, Path home, Map<String, String> environment, PrintStream progress) {
+        this.arguments = arguments;
+        this.home = home;
+        this.findings = new Findings(arguments.file);
+        this.environment = environment;
+        this.progress = progress;
+        this.launch = arguments.pid == null
+                ? Launch.ofEnvironment(environment)
+                : Launch.ofProcess(Path.of("/proc", arguments.pid));
+    }
+
+    /** Prints the report and returns the exit status. */
+    public int run(PrintStream out) {
+        Settings typed = Settings.read(
+                arguments.file,
+                Stream.concat(launch.overrides().stream(), arguments.overrides.stream())
+                        .toList());
+        findings.hide(typed.secrets());
+        LoggingFile.check(environment, findings);
+        launch.applyProperties();
+        Path deploy = DeployFolder.of(home).folder();
+        LoggedWarnings warnings = new LoggedWarnings(findings);
+        try (Jars deployed = Jars.ofPlugins(DeployFolder.of(home), findings);
+                Jars ofKafka = arguments.isFromKafka
+                        ? new Jars(KafkaInstallation.places(arguments, launch), findings)
+                        : null) {
+            NamedPlugins plugins = new NamedPlugins(deployed, ofKafka, deploy, findings);
+            if (ofKafka == null) {
+                node(typed, plugins);
+            } else {
+                KafkaInstallation.compare(ofKafka, findings);
+                node(new FileDifferences(typed, findings).find(launch.directory(), home), plugins);
+                surroundings();
+            }
+        } finally {
+            warnings.close();
+        }
+        return findings.print(arguments.isFromKafka ? "move" : "start", out);
+    }
+
+    private void node(Settings settings, NamedPlugins plugins) {
+        StartRules rules = new StartRules(settings, home, findings);
+        plugins.check(settings.literals(), settings).forEach(rules::setAside);
+        if (!launch.jaasFile().map(plugins::checkJaas).orElse(true)) {
+            rules.setAside(SaslConfigs.SASL_JAAS_CONFIG);
+        }
+        rules.read().ifPresent(config -> {
+            Set<String> refusals = listeners(config, rules);
+            refusals.forEach(refusal -> findings.stops(refusal, ""));
+            directories(config, rules.settings());
+            if (arguments.isFromKafka) {
+                MetadataImage image = metadata(config);
+                DynamicDifferences dynamic = new DynamicDifferences(image, rules.settings(), config, findings);
+                NodeConfig current = dynamic.find(plugins);
+                listeners(current, rules).stream()
+                        .filter(refusal -> !refusals.contains(refusal))
+                        .forEach(dynamic::notApplied);
+                ClientDifferences.find(current, image, findings);
+            } else {
+                new ClusterMistakes(rules.settings(), config).doubts().forEach(findings::warns);
+            }
+        });
+    }
+
+    private Set<String> listeners(NodeConfig config, StartRules rules) {
+        if (!rules.hasSecuritySettings()) {
+            findings.unchecked("key stores and JAAS configurations", "correct the findings above, and check again");
+            return Set.of();
+        }
+        try {
+            return SecuredListeners.check(config, findings);
+        } catch (ConfigException ofPrefixedKey) {
+            return Set.of(findings.reason(ofPrefixedKey));
+        }
+    }
+
+    private void directories(NodeConfig config, Settings settings) {
+        if (arguments.isFromKafka
+                && Files.notExists(config.metadataLogDir().resolve(MetaPropertiesEnsemble.META_PROPERTIES_NAME))) {
+            findings.stops(
+                    "directory=" + config.metadataLogDir()
+                            + " has no meta.properties, so Gregor would not find Kafka's data",
+                    "check on the Kafka node's machine, or correct log.dirs");
+            return;
+        }
+        try {
+            clusterId = LogDirectories.inspect(config, settings).orElse("");
+            findings.fine(
+                    clusterId.isEmpty()
+                            ? "log directories are empty: the start formats them for a new cluster"
+                            : "log directories belong to node.id=" + config.nodeId() + " of cluster.id=" + clusterId);
+        } catch (InvalidSettingsException | StorageFaultException refusal) {
+            findings.stops(findings.reason(refusal), "");
+        }
+    }
+
+    private MetadataImage metadata(NodeConfig config) {
+        Path folder = config.metadataLogDir().resolve(Topic.CLUSTER_METADATA_TOPIC_PARTITION.toString());
+        String part = "dynamic configs, metadata.version and topics: ";
+        if (Files.notExists(folder)) {
+            findings.unchecked(part + folder + " does not exist", "");
+            return MetadataImage.EMPTY;
+        }
+        progress.println("reading " + folder);
+        try {
+            StoredMetadata stored = new StoredMetadata(folder);
+            stored.checkFeatures(config, findings);
+            return stored.image();
+        } catch (MetadataParseException unknown) {
+            findings.stops(
+                    folder + " has a record that Apache Kafka " + AppInfoParser.getVersion() + " does not know: "
+                            + findings.reason(unknown),
+                    "a newer or another Kafka wrote it; copy the topics to a new cluster instead");
+        } catch (IOException | RuntimeException unreadable) {
+            findings.failed(part + findings.reason(unreadable), "check again, as the node's user");
+        }
+        return MetadataImage.EMPTY;
+    }
+
+    private void surroundings() {
+        LaunchDifferences.find(launch, environment, home, findings);
+        if (arguments.pid == null) {
+            findings.unchecked(
+                    "the options and overrides of Kafka's process; this shell's variables were read instead",
+                    "add --pid PID, which pgrep -f kafka.Kafka shows");
+        }
+        if (arguments.bootstrapServer == null) {
+            findings.unchecked(
+                    "which groups and transactional producers there are", "add --bootstrap-server HOST:PORT");
+        } else {
+            progress.println("asking " + arguments.bootstrapServer);
+            RunningCluster.ask(arguments.bootstrapServer, arguments.commandConfig, clusterId, findings);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.gregor.tools.check;
+
+import io.gregor.api.security.ListenerSecurity;
+import io.gregor.internal.node.GregorConfigs;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.security.ListenerCheck;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.server.config.AbstractKafkaConfig;
+
+/** Has the security bundles check each listener of a configuration. Immutable. */
+final class SecuredListeners {
+    private static final String CLIENT_AUTH = BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG;
+
+    private SecuredListeners() {}
+
+    /** Returns the refusals. */
+    static Set<String> check(NodeConfig config, Findings findings) {
+        Set<String> refusals = new LinkedHashSet<>();
+        for (Endpoint endpoint : config.roles().stream()
+                .flatMap(role -> config.listeners(role).stream())
+                .toList()) {
+            ListenerSecurity security = security(endpoint, config.values());
+            String subject = "listener " + security.listener().value();
+            if (Stream.of(GregorConfigs.CHANNEL_LAYER_CONFIG, GregorConfigs.AUTHENTICATOR_CONFIG)
+                    .anyMatch(key ->
+                            !Objects.toString(security.settings().get(key), "").isBlank())) {
+                findings.unchecked(subject + ", which a plugin secures", "");
+                continue;
+            }
+            for (ListenerCheck rules : ServiceLoader.load(ListenerCheck.class)) {
+                try {
+                    rules.check(security, security.listener().equals(config.interBrokerListener()))
+                            .ifPresent(result -> findings.fine(subject + ": " + result));
+                } catch (KafkaException refusal) {
+                    refusals.add(findings.reason(refusal));
+                }
+            }
+        }
+        return refusals;
+    }
+
+    private static ListenerSecurity security(Endpoint endpoint, AbstractKafkaConfig values) {
+        ListenerName name = ListenerName.normalised(endpoint.listener());
+        Map<String, Object> own = values.originalsWithPrefix(name.configPrefix());
+        Map<String, Object> settings = new HashMap<>(values.originals());
+        settings.putAll(own);
+        settings.putAll(values.valuesWithPrefixOverride(name.configPrefix()));
+        if (endpoint.securityProtocol() == SecurityProtocol.SASL_SSL && !own.containsKey(CLIENT_AUTH)) {
+            settings.put(CLIENT_AUTH, "none");
+        }
+        return new ListenerSecurity(name, endpoint.securityProtocol(), settings);
+    }
+}

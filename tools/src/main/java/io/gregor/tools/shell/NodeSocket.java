@@ -1,0 +1,59 @@
+package io.gregor.tools.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The shell's socket of a node. Each command has a connection of its own. Immutable. */
+public record NodeSocket(Path path) {
+    /** What Java puts in place of bytes that it cannot decode. */
+    private static final char UNDECODED = 0xFFFD;
+
+    /** The socket of the node that runs on this home. */
+    public static NodeSocket of(Path home) {
+        return new NodeSocket(home.resolve("run/gregor.sock"));
+    }
+
+    /** Sends one command line, or the words of a command. Prints the reply and returns its status. */
+    public int send(List<String> arguments, PrintStream out, PrintStream err) throws IOException {
+        String request = "\0" + String.join("\0", arguments);
+        if (request.indexOf(UNDECODED) >= 0) {
+            err.println("gregor: the command has bytes that are not valid text; use UTF-8 and a UTF-8 locale");
+            return 2;
+        }
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            channel.connect(UnixDomainSocketAddress.of(path));
+            ByteBuffer bytes = UTF_8.encode(request);
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.shutdownOutput();
+            return new ShellReply(Channels.newInputStream(channel)).copyTo(out, err);
+        }
+    }
+
+    /** A command's status, and its output followed by its errors. */
+    record Reply(int status, List<String> lines) {}
+
+    Reply ask(List<String> arguments) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream both = new PrintStream(bytes, true, UTF_8);
+        int status = send(arguments, both, both);
+        return new Reply(status, bytes.toString(UTF_8).lines().toList());
+    }
+
+    /** The message for a fault of {@link #send}. */
+    String unreachable(IOException fault) {
+        return "gregor: no node answers at " + path + ": " + fault.getMessage()
+                + "; start one with gregor start, or name its --home before the command";
+    }
+}

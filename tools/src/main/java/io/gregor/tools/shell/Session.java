@@ -1,0 +1,75 @@
+package io.gregor.tools.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Runs the commands of one {@code gregor shell}. Owned by the main thread. */
+record Session(NodeSocket node, PrintStream out, PrintStream err) {
+    private static final int MISUSED = 2;
+
+    /**
+     * Runs a command, or without one those of the input. Returns the last status.
+     *
+     * @param isTerminal whether both input and output are a terminal
+     */
+    int run(List<String> arguments, boolean isTerminal) throws IOException {
+        if (!arguments.isEmpty()) {
+            return execute(arguments, isTerminal ? watch -> WatchScreen.openAndShow(this, watch) : this::repeat);
+        }
+        if (isTerminal) {
+            return Prompt.converse(this);
+        }
+        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        int status = 0;
+        for (String line = lines.readLine(); line != null && !isExit(line); line = lines.readLine()) {
+            if (!line.isBlank()) {
+                status = execute(List.of(line), this::repeat);
+            }
+        }
+        return status;
+    }
+
+    static boolean isExit(String line) {
+        return List.of("exit", "quit").contains(line.strip());
+    }
+
+    /** Shows a command again and again, and returns a status. */
+    interface Watcher {
+        int show(Watch watch) throws IOException;
+    }
+
+    int execute(List<String> arguments, Watcher watcher) throws IOException {
+        Optional<Watch> watch;
+        try {
+            watch = Watch.find(arguments);
+        } catch (IllegalArgumentException wrong) {
+            err.println(wrong.getMessage());
+            return MISUSED;
+        }
+        if (watch.isEmpty()) {
+            return node.send(arguments, out, err);
+        }
+        return watch.get().isJson() ? repeat(watch.get()) : watcher.show(watch.get());
+    }
+
+    /** Prints a reply each round, until nobody reads them. Only a failure of the first round ends it. */
+    int repeat(Watch watch) throws IOException {
+        int status = node.send(watch.asJson(), out, err);
+        while (status == 0 && !out.checkError()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(watch.intervalMs()));
+            if (Thread.interrupted()) {
+                break;
+            }
+            node.send(watch.asJson(), out, err);
+        }
+        return status;
+    }
+}

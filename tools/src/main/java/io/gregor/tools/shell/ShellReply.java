@@ -1,0 +1,74 @@
+package io.gregor.tools.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.PushbackInputStream;
+
+/**
+ * What the shell sends for one command: a NUL byte, the output, a NUL byte, a line with the status, and the errors. If
+ * the node refuses a request without reading it, the first NUL is missing and the output is the reason. Owned by the
+ * main thread.
+ */
+final class ShellReply {
+    private final PushbackInputStream in;
+
+    ShellReply(InputStream in) {
+        this.in = new PushbackInputStream(in);
+    }
+
+    /**
+     * Prints the output as it arrives, then the errors.
+     *
+     * @return the status
+     * @throws IOException if the reply ends without a status, because the node has stopped
+     */
+    int copyTo(PrintStream out, PrintStream err) throws IOException {
+        int first = in.read();
+        if (first > 0) {
+            in.unread(first);
+        }
+        String[] statusAndErrors = copyOutput(first == 0 ? out : err).split("\n", 2);
+        if (!statusAndErrors[0].matches("\\d{1,3}")) {
+            throw new IOException("the connection ended before the command did");
+        }
+        if (statusAndErrors.length > 1) {
+            err.print(statusAndErrors[1]);
+            err.flush();
+        }
+        return Integer.parseInt(statusAndErrors[0]);
+    }
+
+    /** Copies up to the next NUL, and returns what follows it. */
+    private String copyOutput(PrintStream out) throws IOException {
+        ByteArrayOutputStream rest = new ByteArrayOutputStream();
+        byte[] buffer = new byte[8192];
+        boolean isOutput = true;
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            int end = isOutput ? indexOfNul(buffer, count) : -1;
+            if (!isOutput) {
+                rest.write(buffer, 0, count);
+            } else if (end < 0) {
+                out.write(buffer, 0, count);
+            } else {
+                isOutput = false;
+                out.write(buffer, 0, end);
+                rest.write(buffer, end + 1, count - end - 1);
+            }
+            out.flush();
+        }
+        return rest.toString(UTF_8);
+    }
+
+    private static int indexOfNul(byte[] bytes, int count) {
+        for (int i = 0; i < count; i++) {
+            if (bytes[i] == 0) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,45 @@
+package io.gregor.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.tools.check.CheckArguments;
+import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.tools.demo.DemoArguments;
+import io.gregor.tools.demo.DemoException;
+import io.gregor.tools.format.FormatArguments;
+import io.gregor.testing.Fuzzer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ToolArgumentsFuzzTest {
+    @Test
+    void aRefusalPointsToAnOption() {
+        Fuzzer.ofText(
+                        "format -t id -c a.properties --feature=a=1 -s --override a=b",
+                        "--from-kafka a.properties --pid=7 --override a=b",
+                        "--exit --port 9092 --port=1")
+                .words("--", "-N", "info", "--command-config")
+                .check(ToolArgumentsFuzzTest::refusals, (input, refusals) -> assertThat(refusals)
+                        .allSatisfy(refusal -> assertThat(refusal).containsAnyOf("--help", "--port", "--standalone")));
+    }
+
+    /** An argument has no NUL, and which other characters a path may have depends on the locale. */
+    private static List<String> refusals(byte[] input) {
+        List<String> words = List.of(
+                new String(input, UTF_8).replaceAll("[^\\x01-\\x7f]", "").split(" ", -1));
+        List<String> refusals = new ArrayList<>();
+        for (Runnable parser : List.<Runnable>of(
+                () -> FormatArguments.parse(words),
+                () -> CheckArguments.parse(words),
+                () -> DemoArguments.parse(words, false))) {
+            try {
+                parser.run();
+            } catch (InvalidSettingsException | DemoException refusal) {
+                refusals.add(refusal.getMessage());
+            }
+        }
+        return refusals;
+    }
+}
