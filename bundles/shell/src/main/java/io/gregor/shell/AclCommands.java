@@ -4,8 +4,8 @@ import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.security.AclHosts;
 import io.gregor.shell.internal.AclCheck;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
@@ -24,27 +24,19 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands that query this node's active authorizer. Shared: any thread. */
-@Component(service = AclCommands.class, immediate = true)
-@ShellScope(
-        scope = "acl",
-        function = {"list", "test"},
-        example = {"acl:list resource~TOPIC", "acl:test User:alice READ topic:orders"})
-public final class AclCommands {
-    private static final Syntax LIST = Syntax.of(AclCommands.class, "acl", "list");
-    private static final Syntax TEST = Syntax.of(AclCommands.class, "acl", "test");
-
+@Component
+public final class AclCommands implements CommandSet {
     /** This filter compares addresses, because IPv6 has several spellings for one. */
     private static final String HOST = "host=";
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Authorization> authorizations = List.of();
 
+    @Command(name = "acl:list", example = "acl:list resource~TOPIC")
     @Descriptor("the ACLs that this node applies")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
+    public Table list(List<String> words) {
         List<String> filters = new ArrayList<>();
         List<AclBinding> acls = new ArrayList<>();
-        List<String> words = LIST.read(typed).from(0);
         acls(authorizer(), AclBindingFilter.ANY).forEach(acls::add);
         for (String filter : words) {
             if (filter.toLowerCase(Locale.ROOT).startsWith(HOST)) {
@@ -67,6 +59,7 @@ public final class AclCommands {
     }
 
     /** Checks whether a principal may perform an operation. */
+    @Command(name = "acl:test", example = "acl:test User:alice READ topic:orders")
     @Descriptor("checks whether a principal may perform an operation, and shows the deciding ACLs; logs nothing")
     @Arguments({
         "PRINCIPAL: for example User:alice",
@@ -74,8 +67,7 @@ public final class AclCommands {
         "RESOURCE: topic:NAME, group:NAME, transactional_id:NAME, delegation_token:NAME, user:NAME or cluster",
         "[--host ADDRESS]: the client's address, default 127.0.0.1"
     })
-    public Details test(CommandSession session, String... typed) {
-        ParsedArguments words = TEST.read(typed);
+    public Details test(CommandSession session, ParsedArguments words) {
         Authorizer authorizer = authorizer();
         AclCheck check = AclCheck.of(
                 words.word(0),

@@ -4,7 +4,8 @@ import io.gregor.internal.security.CertificateRow;
 import io.gregor.internal.security.Certificates;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.DurationText;
@@ -20,22 +21,14 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the certificates of listeners. Shared: any thread. */
-@Component(service = CertificateCommands.class, immediate = true)
-@ShellScope(
-        scope = "certificate",
-        function = {"list", "reload"},
-        example = {"certificate:list store=key", "certificate:reload EXTERNAL"})
-public final class CertificateCommands {
-    private static final Syntax LIST = Syntax.of(CertificateCommands.class, "certificate", "list");
-    private static final Syntax RELOAD = Syntax.of(CertificateCommands.class, "certificate", "reload");
-
+@Component
+public final class CertificateCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Certificates> all = List.of();
 
+    @Command(name = "certificate:list", example = "certificate:list store=key")
     @Descriptor("the listeners' certificates with expiry, source, and any problem with reloading them")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         Table table = new Table(
                 "LISTENER",
                 "STORE",
@@ -71,10 +64,11 @@ public final class CertificateCommands {
                 Cell.orNone(row.problem()));
     }
 
+    @Command(name = "certificate:reload", example = "certificate:reload EXTERNAL")
     @Descriptor("reloads a listener's key store and trust store; keeps the previous ones if that fails")
     @Arguments("LISTENER: its name in certificate:list")
-    public Details reload(CommandSession session, String... typed) {
-        String listener = RELOAD.read(typed).word(0).toUpperCase(Locale.ROOT);
+    public Details reload(CommandSession session, ParsedArguments words) {
+        String listener = words.word(0).toUpperCase(Locale.ROOT);
         Certificates its = all.stream()
                 .filter(some ->
                         some.rows().stream().anyMatch(row -> row.listener().equals(listener)))

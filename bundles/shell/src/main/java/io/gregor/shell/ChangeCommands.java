@@ -2,9 +2,9 @@ package io.gregor.shell;
 
 import io.gregor.internal.cluster.ClusterView;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.JournalText;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.cluster.ClusterJournalText;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -20,15 +20,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands that list, show and undo the changes in the journal. Shared: any thread. */
-@Component(service = ChangeCommands.class, immediate = true)
-@ShellScope(
-        scope = "change",
-        function = {"list", "show", "undo"},
-        example = {"change:list source=admin", "change:show 7", "change:undo 7 --dry-run"})
-public final class ChangeCommands {
-    private static final Syntax LIST = Syntax.of(ChangeCommands.class, "change", "list");
-    private static final Syntax SHOW = Syntax.of(ChangeCommands.class, "change", "show");
-    private static final Syntax UNDO = Syntax.of(ChangeCommands.class, "change", "undo");
+@Component
+public final class ChangeCommands implements CommandSet {
     private static final long LAST = -1;
     private static final Pattern OF_NODE = Pattern.compile("(\\d{1,18})@(\\d{1,9})");
 
@@ -43,20 +36,20 @@ public final class ChangeCommands {
         this.changes = changes;
     }
 
+    @Command(name = "change:list", example = "change:list source=admin")
     @Descriptor("changes of settings and plugins on all nodes, newest first: who, when, source, result")
     @Arguments({Table.FILTERS, "[--local]: only the journal of this node"})
-    public Table list(String... typed) {
-        ParsedArguments words = LIST.read(typed);
+    public Table list(ParsedArguments words) {
         ClusterView view = cluster;
         return view == null || view.isAlone() || words.has("--local")
                 ? new JournalText(changes.journal()).list(words.from(0))
                 : new ClusterJournalText(view.journals().join()).list(words.from(0));
     }
 
+    @Command(name = "change:show", example = "change:show 7")
     @Descriptor("one change, with the stored values, or the plugin's versions, before and after")
     @Arguments("CHANGE: its number in change:list; 7@2 is change 7 of node 2")
-    public Details show(CommandSession session, String... typed) {
-        ParsedArguments words = SHOW.read(typed);
+    public Details show(CommandSession session, ParsedArguments words) {
         Matcher ofNode = OF_NODE.matcher(words.word(0));
         if (ofNode.matches()) {
             return new ClusterJournalText(
@@ -66,13 +59,13 @@ public final class ChangeCommands {
         return new JournalText(changes.journal()).details(words.positive(0));
     }
 
+    @Command(name = "change:undo", example = "change:undo 7 --dry-run")
     @Descriptor("undoes a change: restores the previous stored values of its keys")
     @Arguments({
         "[CHANGE]: its number in change:list; default: the last change of settings that is in effect",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details undo(CommandSession session, String... typed) {
-        ParsedArguments words = UNDO.read(typed);
+    public Details undo(CommandSession session, ParsedArguments words) {
         Matcher ofNode = OF_NODE.matcher(words.find(0).orElse(""));
         if (ofNode.matches()) {
             throw new IllegalArgumentException(

@@ -4,14 +4,11 @@ import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.CommandRunner;
-import io.gregor.shell.internal.RegisteredCommands;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.felix.service.command.CommandProcessor;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -23,8 +20,8 @@ public final class CommandService implements Commands {
 
     /** Called by Declarative Services. */
     @Activate
-    public CommandService(@Reference CommandProcessor processor, BundleContext bundle) {
-        this.runner = new CommandRunner(processor, new RegisteredCommands(bundle));
+    public CommandService(@Reference CommandRegistry commands) {
+        this.runner = commands.runner();
     }
 
     @Override

@@ -6,11 +6,11 @@ import io.gregor.internal.node.SecretKeys;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ConfigText;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import java.util.Optional;
@@ -22,21 +22,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Commands that set, unset and show settings. Immutable. */
-@Component(service = ConfigCommands.class, immediate = true)
-@ShellScope(
-        scope = "config",
-        function = {"set", "unset", "show", "rollout"},
-        example = {
-            "config:set max.connections.per.ip=50",
-            "config:unset max.connections.per.ip",
-            "config:show num.",
-            "config:rollout num.io.threads=12"
-        })
-public final class ConfigCommands {
-    private static final Syntax SET = Syntax.of(ConfigCommands.class, "config", "set");
-    private static final Syntax UNSET = Syntax.of(ConfigCommands.class, "config", "unset");
-    private static final Syntax SHOW = Syntax.of(ConfigCommands.class, "config", "show");
-    private static final Syntax ROLLOUT = Syntax.of(ConfigCommands.class, "config", "rollout");
+@Component
+public final class ConfigCommands implements CommandSet {
     private static final String CLUSTER = "--cluster";
     private static final String REVEAL = "--reveal";
 
@@ -50,6 +37,7 @@ public final class ConfigCommands {
         this.changes = changes;
     }
 
+    @Command(name = "config:set", example = "config:set max.connections.per.ip=50")
     @Descriptor("sets dynamic values, all of them or none")
     @Arguments({
         "KEY=VALUE...: a setting; put it in single quotes if it has spaces or one of ; | & < > $ # [ { \\",
@@ -57,13 +45,13 @@ public final class ConfigCommands {
         ChangeSubmitter.STEPWISE + "config:set num.replica.fetchers=8 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details set(CommandSession session, String... typed) {
-        ParsedArguments words = SET.read(typed);
+    public Details set(CommandSession session, ParsedArguments words) {
         ConfigEdit edit = new ConfigEdit(changes.current(), scope(words));
         words.pairs(words.from(0)).forEach(edit::set);
         return changes.apply(session, edit, words);
     }
 
+    @Command(name = "config:unset", example = "config:unset max.connections.per.ip")
     @Descriptor("deletes dynamic values; the cluster default, the file or Kafka's default applies again")
     @Arguments({
         "KEY...: keys with a dynamic value",
@@ -71,8 +59,7 @@ public final class ConfigCommands {
         ChangeSubmitter.STEPWISE + "config:unset num.io.threads --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details unset(CommandSession session, String... typed) {
-        ParsedArguments words = UNSET.read(typed);
+    public Details unset(CommandSession session, ParsedArguments words) {
         Scope scope = scope(words);
         CurrentSettings current = changes.current();
         ConfigEdit edit = new ConfigEdit(current, scope);
@@ -87,13 +74,13 @@ public final class ConfigCommands {
         return changes.apply(session, edit, words);
     }
 
+    @Command(name = "config:show", example = "config:show num.")
     @Descriptor("keys that are set: the value in effect, where it comes from, what is not applied and why")
     @Arguments({
         "[KEY]: one key with its value in each layer, or a substring of key names, including unset keys",
         "[--reveal]: shows the values of all plugins' keys, but no password of Kafka's: config:show rsm.config. --reveal"
     })
-    public Output show(CommandSession session, String... typed) {
-        ParsedArguments words = SHOW.read(typed);
+    public Output show(CommandSession session, ParsedArguments words) {
         boolean isOwnUser = Caller.of(session).isOwnUser();
         if (words.has(REVEAL) && !isOwnUser) {
             throw new IllegalArgumentException(REVEAL + " is for the node's own user: run gregor shell on the node");
@@ -106,6 +93,7 @@ public final class ConfigCommands {
         return words.find(0).map(text::some).orElseGet(text::all);
     }
 
+    @Command(name = "config:rollout", example = "config:rollout num.io.threads=12")
     @Descriptor("sets cluster defaults on one node after the other; all go back if one does worse")
     @Arguments({
         "KEY=VALUE...: a setting, as for config:set",
@@ -116,8 +104,7 @@ public final class ConfigCommands {
         RolloutCommands.ALLOW_IDLE,
         RolloutCommands.DRY_RUN
     })
-    public Details rollout(CommandSession session, String... typed) {
-        ParsedArguments words = ROLLOUT.read(typed);
+    public Details rollout(CommandSession session, ParsedArguments words) {
         return rollouts.run(session, RolloutKind.SETTINGS, words.pairs(words.from(0)), words, true);
     }
 

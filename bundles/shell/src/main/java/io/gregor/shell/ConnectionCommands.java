@@ -8,8 +8,8 @@ import io.gregor.internal.transport.TransportView.ConnectionRow;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.DurationText;
@@ -27,15 +27,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about connections. Shared: any thread. */
-@Component(service = ConnectionCommands.class, immediate = true)
-@ShellScope(
-        scope = "connection",
-        function = {"list", "kill"},
-        example = {"connection:list client~kcat state=muted", "connection:kill 127.0.0.1:9092-127.0.0.1:60690-0-18"})
-public final class ConnectionCommands {
-    private static final Syntax LIST = Syntax.of(ConnectionCommands.class, "connection", "list");
-    private static final Syntax KILL = Syntax.of(ConnectionCommands.class, "connection", "kill");
-
+@Component
+public final class ConnectionCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
@@ -45,10 +38,9 @@ public final class ConnectionCommands {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, QuotaView>> quotas = List.of();
 
+    @Command(name = "connection:list", example = "connection:list client~kcat state=muted")
     @Descriptor("connections with client, mute state, last API, bytes; those that fit all filters")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
                 "LISTENER",
@@ -109,10 +101,10 @@ public final class ConnectionCommands {
                 : row.muteState() + " for " + DurationText.text(row.throttledMs());
     }
 
+    @Command(name = "connection:kill", example = "connection:kill 127.0.0.1:9092-127.0.0.1:60690-0-18")
     @Descriptor("closes a connection at once; its request in flight gets no response")
     @Arguments({"CONNECTION: its id in connection:list", "[--dry-run]: only checks that it exists"})
-    public Details kill(CommandSession session, String... typed) {
-        ParsedArguments words = KILL.read(typed);
+    public Details kill(CommandSession session, ParsedArguments words) {
         String id = words.word(0);
         if (words.has("--dry-run") && isThere(id)) {
             return Details.message("connection=" + id + " would be closed");

@@ -3,15 +3,12 @@ package io.gregor.shell;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.shell.internal.CommandRunner;
-import io.gregor.shell.internal.RegisteredCommands;
 import io.gregor.shell.internal.socket.CommandServer;
 import io.gregor.shell.internal.socket.SocketFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.felix.service.command.CommandProcessor;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -39,9 +36,8 @@ public final class ConsoleSocket {
 
     /** Called by Declarative Services. */
     @Activate
-    public ConsoleSocket(@Reference NodeConfig config, @Reference CommandProcessor processor, BundleContext bundle) {
-        this.server =
-                open(SocketFile.below(config.home()), new CommandRunner(processor, new RegisteredCommands(bundle)));
+    public ConsoleSocket(@Reference NodeConfig config, @Reference CommandRegistry commands) {
+        this.server = open(SocketFile.below(config.home()), commands.runner());
     }
 
     private static Optional<CommandServer> open(SocketFile file, CommandRunner runner) {

@@ -9,9 +9,9 @@ import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Details;
 import java.io.PrintStream;
@@ -34,10 +34,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  * The command behind {@code gregor drain}. The controller role keeps working: it hands over when the node stops. Shared:
  * any thread.
  */
-@Component(service = DrainCommands.class, immediate = true)
-@ShellScope(scope = "node", function = "drain", example = "node:drain --dry-run")
-public final class DrainCommands {
-    private static final Syntax DRAIN = Syntax.of(DrainCommands.class, "node", "drain");
+@Component
+public final class DrainCommands implements CommandSet {
     private static final Duration STEP = Duration.ofMillis(500);
 
     /** Leaves time for the other steps within the five minutes of a command. */
@@ -65,13 +63,13 @@ public final class DrainCommands {
         this.readiness = readiness;
     }
 
+    @Command(name = "node:drain", example = "node:drain --dry-run")
     @Descriptor("moves leaders and clients away; the broker serves nobody until the node is restarted")
     @Arguments({
         "[--delay SECONDS]: how long the node serves on after it is no longer ready, for load balancers; default 0",
         "[--dry-run]: only counts the partitions that the drain would affect"
     })
-    public Details drain(CommandSession session, String... typed) {
-        ParsedArguments words = DRAIN.read(typed);
+    public Details drain(CommandSession session, ParsedArguments words) {
         int delay = words.value("--delay").map(DrainCommands::seconds).orElse(0);
         PrintStream console = ProgressWaiter.console(session);
         if (words.has("--dry-run")) {

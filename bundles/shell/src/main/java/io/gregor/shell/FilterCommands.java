@@ -5,7 +5,8 @@ import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -21,24 +22,17 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the filters of requests and responses. Shared: any thread. */
-@Component(service = FilterCommands.class, immediate = true)
-@ShellScope(
-        scope = "filter",
-        function = {"list", "reset"},
-        example = {"filter:list state=out", "filter:reset com.example.masking.MaskingFilter"})
-public final class FilterCommands {
-    private static final Syntax LIST = Syntax.of(FilterCommands.class, "filter", "list");
-    private static final Syntax RESET = Syntax.of(FilterCommands.class, "filter", "reset");
+@Component
+public final class FilterCommands implements CommandSet {
     private static final double NS_PER_US = 1_000;
     private static final String ALL = "all";
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
+    @Command(name = "filter:list", example = "filter:list state=out")
     @Descriptor("filters in request order, with their scope, state, calls and faults")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
                 "FILTER",
@@ -73,10 +67,11 @@ public final class FilterCommands {
         return table.matching(filters);
     }
 
+    @Command(name = "filter:reset", example = "filter:reset com.example.masking.MaskingFilter")
     @Descriptor("enables a disabled filter again and clears its faults")
     @Arguments("NAME: the filter, as in filter:list; a filter with invalid properties stays disabled")
-    public Details reset(CommandSession session, String... typed) {
-        String name = RESET.read(typed).word(0);
+    public Details reset(CommandSession session, ParsedArguments words) {
+        String name = words.word(0);
         List<String> done = new ArrayList<>();
         List<String> known = new ArrayList<>();
         ByRole.sorted(dispatchers).forEach((role, view) -> {

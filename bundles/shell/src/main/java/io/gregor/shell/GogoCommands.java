@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.gogo.ManualChanges;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +30,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  * <p>{@code while} and {@code until} are left out: Gogo keeps each job of a line until the line ends, so an endless loop
  * would fill the node's heap.
  */
-@Component(service = GogoCommands.class, immediate = true)
-@ShellScope(
-        scope = "gogo",
-        function = {"bundles", "bundle"},
-        example = {"each (bundles) { $it symbolicName }", "bundle io.gregor.shell"})
-public final class GogoCommands {
+@Component
+public final class GogoCommands implements CommandSet {
     private final BundleContext context;
     private final List<ServiceRegistration<?>> registrations;
     private final ManualChanges changes;
@@ -69,11 +66,13 @@ public final class GogoCommands {
         registrations.forEach(ServiceRegistration::unregister);
     }
 
+    @Command(name = "gogo:bundles", example = "each (bundles) { $it symbolicName }")
     @Descriptor("all bundles, as a list for each")
     public List<Bundle> bundles() {
         return List.of(context.getBundles());
     }
 
+    @Command(name = "gogo:bundle", example = "bundle io.gregor.shell")
     @Descriptor("one bundle, whose methods can be called")
     public Bundle bundle(@Descriptor("its number or symbolic name") Bundle bundle) {
         return bundle;

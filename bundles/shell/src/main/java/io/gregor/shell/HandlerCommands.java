@@ -3,9 +3,8 @@ package io.gregor.shell;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.TrialRow;
 import io.gregor.shell.internal.ApiName;
-import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
@@ -18,18 +17,14 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about API handlers. Shared: any thread. */
-@Component(service = HandlerCommands.class, immediate = true)
-@ShellScope(scope = "handler", function = "list", example = "handler:list api~Topics")
-public final class HandlerCommands {
-    private static final Syntax LIST = Syntax.of(HandlerCommands.class, "handler", "list");
-
+@Component
+public final class HandlerCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
+    @Command(name = "handler:list", example = "handler:list api~Topics")
     @Descriptor("API keys: versions, handler, its bundle, handlers behind it and on trial, filters, requests")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
                 "KEY",

@@ -2,9 +2,9 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -14,11 +14,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Changes the number of handler threads. Immutable. */
-@Component(service = HandlerThreadCommands.class, immediate = true)
-@ShellScope(scope = "handlers", function = "threads", example = "handlers:threads 16")
-public final class HandlerThreadCommands {
-    private static final Syntax THREADS = Syntax.of(HandlerThreadCommands.class, "handlers", "threads");
-
+@Component
+public final class HandlerThreadCommands implements CommandSet {
     private final ChangeSubmitter changes;
 
     /** Called by Declarative Services. */
@@ -27,14 +24,14 @@ public final class HandlerThreadCommands {
         this.changes = changes;
     }
 
+    @Command(name = "handlers:threads", example = "handlers:threads 16")
     @Descriptor("sets the number of handler threads of each role; requests in flight finish")
     @Arguments({
         "N: from half the current number (rounded down) to double, or any with --stepwise",
         ChangeSubmitter.STEPWISE + "handlers:threads 64 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details threads(CommandSession session, String... typed) {
-        ParsedArguments words = THREADS.read(typed);
+    public Details threads(CommandSession session, ParsedArguments words) {
         ConfigEdit edit = new ConfigEdit(changes.current(), Scope.NODE)
                 .want(ServerConfigs.NUM_IO_THREADS_CONFIG, String.valueOf(words.positive(0)));
         return changes.apply(session, edit, words);

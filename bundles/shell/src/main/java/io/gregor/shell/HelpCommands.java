@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandHelp;
 import io.gregor.shell.internal.CommandNames;
 import io.gregor.shell.internal.CommandPages;
@@ -11,9 +12,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
 /** Shows the help of all commands. Immutable. */
-@Component(service = HelpCommands.class, immediate = true)
-@ShellScope(scope = "gregor", function = "help", example = "help connection:list")
-public final class HelpCommands {
+@Component
+public final class HelpCommands implements CommandSet {
     private final CommandPages pages;
 
     /** Called by Declarative Services. */
@@ -22,6 +22,7 @@ public final class HelpCommands {
         this.pages = new RegisteredCommands(bundle);
     }
 
+    @Command(name = "gregor:help", example = "help connection:list")
     @Descriptor("all commands by scope, with an example each")
     public String help() {
         return new CommandHelp(pages.matching(name -> true)).overview();

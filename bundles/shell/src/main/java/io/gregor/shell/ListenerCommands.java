@@ -4,10 +4,10 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.Address;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
@@ -22,21 +22,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about listeners. Shared: any thread. */
-@Component(service = ListenerCommands.class, immediate = true)
-@ShellScope(
-        scope = "listener",
-        function = {"list", "add", "remove", "set"},
-        example = {
-            "listener:list",
-            "listener:add EXTERNAL 0.0.0.0:9094 --protocol PLAINTEXT --advertised broker1.example.com:9094",
-            "listener:remove EXTERNAL",
-            "listener:set EXTERNAL max.connections=1000"
-        })
-public final class ListenerCommands {
-    private static final Syntax ADD = Syntax.of(ListenerCommands.class, "listener", "add");
-    private static final Syntax REMOVE = Syntax.of(ListenerCommands.class, "listener", "remove");
-    private static final Syntax SET = Syntax.of(ListenerCommands.class, "listener", "set");
-
+@Component
+public final class ListenerCommands implements CommandSet {
     private final ChangeSubmitter changes;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -48,6 +35,7 @@ public final class ListenerCommands {
         this.changes = changes;
     }
 
+    @Command(name = "listener:list", example = "listener:list")
     @Descriptor("listeners with address, state, number of processors and connections")
     public Table list() {
         Table table = new Table("ROLE", "LISTENER", "PROTOCOL", "ADDRESS", "STATE", "PROCESSORS", "CONNECTIONS");
@@ -65,6 +53,9 @@ public final class ListenerCommands {
         return table;
     }
 
+    @Command(
+            name = "listener:add",
+            example = "listener:add EXTERNAL 0.0.0.0:9094 --protocol PLAINTEXT --advertised broker1.example.com:9094")
     @Descriptor("adds a listener: binds it, advertises it, and accepts connections")
     @Arguments({
         "NAME: the listener's name, as in the key prefix listener.name.NAME.",
@@ -75,8 +66,7 @@ public final class ListenerCommands {
         "[--controller]: adds a controller listener and appends its name to controller.listener.names",
         "[--dry-run]: validates the change and tests the port without applying it"
     })
-    public Details add(CommandSession session, String... typed) {
-        ParsedArguments words = ADD.read(typed);
+    public Details add(CommandSession session, ParsedArguments words) {
         ListenerEdit listener = new ListenerEdit(changes.current(), words.word(0));
         Optional<String> protocol = words.value("--protocol");
         Optional<String> advertised = words.value("--advertised");
@@ -87,17 +77,18 @@ public final class ListenerCommands {
         return changes.apply(session, edit, words.has("--dry-run"));
     }
 
+    @Command(name = "listener:remove", example = "listener:remove EXTERNAL")
     @Descriptor("removes a listener after responding to its requests in flight, and prints the counts")
     @Arguments({
         "NAME: the listener; its own dynamic settings are deleted too",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details remove(CommandSession session, String... typed) {
-        ParsedArguments words = REMOVE.read(typed);
+    public Details remove(CommandSession session, ParsedArguments words) {
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
         return changes.apply(session, edit.remove(), words.has("--dry-run"));
     }
 
+    @Command(name = "listener:set", example = "listener:set EXTERNAL max.connections=1000")
     @Descriptor("changes a listener's bound address, advertised address or own settings")
     @Arguments({
         "NAME: the listener",
@@ -105,8 +96,7 @@ public final class ListenerCommands {
         ChangeSubmitter.STEPWISE + "listener:set EXTERNAL num.network.threads=16 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details set(CommandSession session, String... typed) {
-        ParsedArguments words = SET.read(typed);
+    public Details set(CommandSession session, ParsedArguments words) {
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
         return changes.apply(session, edit.change(words.pairs(words.from(1))), words);
     }

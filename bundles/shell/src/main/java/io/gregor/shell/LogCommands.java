@@ -2,8 +2,8 @@ package io.gregor.shell;
 
 import io.gregor.internal.node.LogLevels;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import io.gregor.shell.internal.output.Table;
@@ -19,24 +19,22 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the process's log. Shared: any thread. */
-@Component(service = LogCommands.class, immediate = true)
-@ShellScope(scope = "log", function = "level", example = "log:level kafka.request.logger DEBUG")
-public final class LogCommands {
-    private static final Syntax LEVEL = Syntax.of(LogCommands.class, "log", "level");
+@Component
+public final class LogCommands implements CommandSet {
     private static final String PARENTS = "UNSET";
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LogLevels levels;
 
     /** Shows or changes levels. */
+    @Command(name = "log:level", example = "log:level kafka.request.logger DEBUG")
     @Descriptor("shows log levels, or sets the level of one logger until the process ends")
     @Arguments({
         "[LOGGER]: its name; without LEVEL, a substring of the names to show",
         "[LEVEL]: TRACE, DEBUG, INFO, WARN, ERROR or FATAL, or unset for its parent's",
         "[--dry-run]: shows what would change, changes nothing"
     })
-    public Output level(CommandSession session, String... typed) {
-        ParsedArguments words = LEVEL.read(typed);
+    public Output level(CommandSession session, ParsedArguments words) {
         LogLevels present = levels;
         if (present == null) {
             throw new IllegalArgumentException("log levels cannot be changed yet: the node is not configured, try again"

@@ -2,8 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.LogDirectories;
-import io.gregor.shell.internal.Arguments;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
 import java.io.File;
 import java.util.List;
@@ -17,18 +16,14 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about log directories. Shared: any thread. */
-@Component(service = LogDirCommands.class, immediate = true)
-@ShellScope(scope = "log-dir", function = "list", example = "log-dir:list state=failed")
-public final class LogDirCommands {
-    private static final Syntax LIST = Syntax.of(LogDirCommands.class, "log-dir", "list");
-
+@Component
+public final class LogDirCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LogDirectories directories;
 
+    @Command(name = "log-dir:list", example = "log-dir:list state=failed")
     @Descriptor("log directories of the broker: id, state, partitions, bytes, and how many partitions move into them")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         LogDirectories present = directories;
         if (present == null) {
             throw new IllegalArgumentException(

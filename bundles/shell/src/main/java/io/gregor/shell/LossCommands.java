@@ -4,8 +4,8 @@ import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Details;
 import java.util.List;
@@ -19,10 +19,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** The command that gives up the records which a replica of this broker has lost. Shared: any thread. */
-@Component(service = LossCommands.class, immediate = true)
-@ShellScope(scope = "replica", function = "accept", example = "replica:accept orders-0")
-public final class LossCommands {
-    private static final Syntax ACCEPT = Syntax.of(LossCommands.class, "replica", "accept");
+@Component
+public final class LossCommands implements CommandSet {
     private static final String CONSEQUENCES = "\naccepting gives up the missing records for good: the replica can lead"
             + " as it is, other replicas drop what it lacks, and the offsets are used again."
             + "\nTo keep them, stop this node and put the disk or the folder back, or start a broker with another replica."
@@ -33,14 +31,14 @@ public final class LossCommands {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LostRecords lost;
 
+    @Command(name = "replica:accept", example = "replica:accept orders-0")
     @Descriptor("lets a replica of this broker lead although it has lost records; without --with-loss, only explains")
     @Arguments({
         "[PARTITION...]: the topic, a hyphen and the number of the partition",
         "[--all]: every offline partition whose replica on this broker has lost records",
         "[--with-loss]: gives up the missing records for good"
     })
-    public Details accept(CommandSession session, String... typed) {
-        ParsedArguments words = ACCEPT.read(typed);
+    public Details accept(CommandSession session, ParsedArguments words) {
         if (words.has("--all") != words.from(0).isEmpty()) {
             throw new UsageException("name partitions, or give --all");
         }

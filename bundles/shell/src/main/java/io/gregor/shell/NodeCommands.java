@@ -7,9 +7,8 @@ import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.transport.ListenersOpen;
-import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.cluster.NodeText;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
@@ -34,13 +33,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about this node as a whole and about the nodes of its cluster. Shared: any thread. */
-@Component(service = NodeCommands.class, immediate = true)
-@ShellScope(
-        scope = "node",
-        function = {"show", "list"},
-        example = {"node:show", "node:list roles~broker"})
-public final class NodeCommands {
-    private static final Syntax LIST = Syntax.of(NodeCommands.class, "node", "list");
+@Component
+public final class NodeCommands implements CommandSet {
     private static final int LABEL_WIDTH = 16;
     private static final Cell NO_RAFT = new Cell("unknown: no Raft client", null);
 
@@ -75,6 +69,7 @@ public final class NodeCommands {
         this.version = version;
     }
 
+    @Command(name = "node:show", example = "node:show")
     @Descriptor("this node: ids, roles, quorum leader, directories, process")
     public Details show() {
         RuntimeMXBean process = ManagementFactory.getRuntimeMXBean();
@@ -105,10 +100,9 @@ public final class NodeCommands {
                 .add("version", "version", Updates.version(updates, version));
     }
 
+    @Command(name = "node:list", example = "node:list roles~broker")
     @Descriptor("the nodes of the cluster: roles, software, version, state")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         RaftManager<?> manager = raft;
         OptionalInt active = manager == null
                 ? OptionalInt.empty()

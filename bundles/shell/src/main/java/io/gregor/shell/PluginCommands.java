@@ -9,10 +9,10 @@ import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.PluginText;
 import io.gregor.shell.internal.ProgressWaiter;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.TrialTerms;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -32,25 +32,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about plugins. Shared: any thread. */
-@Component(service = PluginCommands.class, immediate = true)
-@ShellScope(
-        scope = "plugin",
-        function = {"list", "show", "try", "keep", "remove", "rollout"},
-        example = {
-            "plugin:list state=broken",
-            "plugin:show com.example.masking",
-            "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m",
-            "plugin:keep com.example.masking",
-            "plugin:remove com.example.masking",
-            "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m"
-        })
-public final class PluginCommands {
-    private static final Syntax LIST = Syntax.of(PluginCommands.class, "plugin", "list");
-    private static final Syntax SHOW = Syntax.of(PluginCommands.class, "plugin", "show");
-    private static final Syntax TRY = Syntax.of(PluginCommands.class, "plugin", "try");
-    private static final Syntax KEEP = Syntax.of(PluginCommands.class, "plugin", "keep");
-    private static final Syntax REMOVE = Syntax.of(PluginCommands.class, "plugin", "remove");
-    private static final Syntax ROLLOUT = Syntax.of(PluginCommands.class, "plugin", "rollout");
+@Component
+public final class PluginCommands implements CommandSet {
     private static final Duration PROGRESS = Duration.ofMillis(500);
 
     private final RolloutCommands rollouts;
@@ -67,19 +50,20 @@ public final class PluginCommands {
         this.rollouts = rollouts;
     }
 
+    @Command(name = "plugin:list", example = "plugin:list state=broken")
     @Descriptor("plugins with version, state, requests, errors, time, memory; the reason if one is unusable")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         return text().list(filters);
     }
 
+    @Command(name = "plugin:show", example = "plugin:show com.example.masking")
     @Descriptor("a plugin: its services, its metrics by role, and the state of its trial")
     @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
-    public Details show(CommandSession session, String... words) {
-        return text().details(SHOW.read(words).word(0));
+    public Details show(CommandSession session, ParsedArguments words) {
+        return text().details(words.word(0));
     }
 
+    @Command(name = "plugin:try", example = "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m")
     @Descriptor("puts a jar on trial for a share of the connections; the node removes it if it exceeds a limit")
     @Arguments({
         "FILE: the jar, with its absolute path on the node's machine",
@@ -88,23 +72,24 @@ public final class PluginCommands {
         "[--max-errors N%]: how far its error rate may exceed that of the previous version; default 1%",
         "[--max-latency Nx]: its latency limit, as a multiple of the previous version's; default 2x"
     })
-    public Details _try(CommandSession session, String... typed) {
-        ParsedArguments words = TRY.read(typed);
+    public Details _try(CommandSession session, ParsedArguments words) {
         Path jar = words.file(0);
         return done(session, jar.toString(), present().trial(jar.normalize(), TrialTerms.of(words), caller(session)));
     }
 
+    @Command(name = "plugin:keep", example = "plugin:keep com.example.masking")
     @Descriptor("ends a trial and keeps the plugin: it serves all connections, and its jar goes to deploy/")
     @Arguments("NAME: the plugin on trial, as in plugin:list")
-    public Details keep(CommandSession session, String... typed) {
-        String name = KEEP.read(typed).word(0);
+    public Details keep(CommandSession session, ParsedArguments words) {
+        String name = words.word(0);
         return done(session, name, present().keep(name, caller(session)));
     }
 
+    @Command(name = "plugin:remove", example = "plugin:remove com.example.masking")
     @Descriptor("removes a plugin, on trial or not: restores the previous behaviour, renames its jar in deploy/")
     @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
-    public Details remove(CommandSession session, String... typed) {
-        String name = REMOVE.read(typed).word(0);
+    public Details remove(CommandSession session, ParsedArguments words) {
+        String name = words.word(0);
         List<Plugins.Plugin> named = text().named(name);
         if (!named.isEmpty() && named.stream().allMatch(one -> one.reason().startsWith(ManualBundles.REASON))) {
             throw new IllegalArgumentException(
@@ -113,6 +98,7 @@ public final class PluginCommands {
         return done(session, name, present().remove(name, caller(session)));
     }
 
+    @Command(name = "plugin:rollout", example = "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m")
     @Descriptor("brings a plugin to all brokers, one after the other; all go back if one does worse")
     @Arguments({
         "PLUGIN: the name of a plugin that is live on this node, or the absolute path of a jar",
@@ -124,8 +110,7 @@ public final class PluginCommands {
         RolloutCommands.ALLOW_IDLE,
         RolloutCommands.DRY_RUN
     })
-    public Details rollout(CommandSession session, String... typed) {
-        ParsedArguments words = ROLLOUT.read(typed);
+    public Details rollout(CommandSession session, ParsedArguments words) {
         return rollouts.run(
                 session,
                 RolloutKind.PLUGIN,

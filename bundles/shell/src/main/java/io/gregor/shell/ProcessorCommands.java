@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,12 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about processors, the network threads. Shared: any thread. */
-@Component(service = ProcessorCommands.class, immediate = true)
-@ShellScope(scope = "processor", function = "list", example = "processor:list")
-public final class ProcessorCommands {
+@Component
+public final class ProcessorCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
+    @Command(name = "processor:list", example = "processor:list")
     @Descriptor("network threads with their connections and unsent responses")
     public Table list() {
         Table table = new Table("ROLE", "PROCESSOR", "LISTENER", "CONNECTIONS", "RESPONSES", "THREAD");

@@ -2,11 +2,11 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -16,11 +16,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Changes the number of processors, the network threads. Immutable. */
-@Component(service = ProcessorCountCommands.class, immediate = true)
-@ShellScope(scope = "processors", function = "set", example = "processors:set 6 EXTERNAL")
-public final class ProcessorCountCommands {
-    private static final Syntax SET = Syntax.of(ProcessorCountCommands.class, "processors", "set");
-
+@Component
+public final class ProcessorCountCommands implements CommandSet {
     private final ChangeSubmitter changes;
 
     /** Called by Declarative Services. */
@@ -29,6 +26,7 @@ public final class ProcessorCountCommands {
         this.changes = changes;
     }
 
+    @Command(name = "processors:set", example = "processors:set 6 EXTERNAL")
     @Descriptor("sets the number of network threads of each listener, or of one; connections stay open")
     @Arguments({
         "N: from half the current number (rounded down) to double, or any with --stepwise",
@@ -36,8 +34,7 @@ public final class ProcessorCountCommands {
         ChangeSubmitter.STEPWISE + "processors:set 16 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details set(CommandSession session, String... typed) {
-        ParsedArguments words = SET.read(typed);
+    public Details set(CommandSession session, ParsedArguments words) {
         String number = String.valueOf(words.positive(0));
         CurrentSettings current = changes.current();
         ConfigEdit edit = words.find(1)

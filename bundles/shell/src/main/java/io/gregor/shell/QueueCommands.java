@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,12 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the request channels. Shared: any thread. */
-@Component(service = QueueCommands.class, immediate = true)
-@ShellScope(scope = "queue", function = "show", example = "queue:show")
-public final class QueueCommands {
+@Component
+public final class QueueCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
+    @Command(name = "queue:show", example = "queue:show")
     @Descriptor("request channels with waiting requests, handler threads and how many are busy")
     public Table show() {
         Table table = new Table("ROLE", "WAITING", "CAPACITY", "HANDLER-THREADS", "BUSY");

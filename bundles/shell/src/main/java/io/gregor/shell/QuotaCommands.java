@@ -3,10 +3,9 @@ package io.gregor.shell;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.QuotaView.ThrottledRow;
-import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.QuotaPrecedence;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.DurationText;
 import io.gregor.shell.internal.output.Table;
@@ -26,21 +25,17 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about quotas. Shared: any thread. */
-@Component(service = QuotaCommands.class, immediate = true)
-@ShellScope(scope = "quota", function = "list", example = "quota:list entity~alice")
-public final class QuotaCommands {
-    private static final Syntax LIST = Syntax.of(QuotaCommands.class, "quota", "list");
-
+@Component
+public final class QuotaCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, ServedMetadata>> metadata = List.of();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<QuotaView> views = List.of();
 
+    @Command(name = "quota:list", example = "quota:list entity~alice")
     @Descriptor("quotas of users, client ids and addresses, and how many connections each throttles on this node")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         ClientQuotasImage quotas = ByRole.sorted(metadata).values().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -1,8 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.replication.ReplicationView;
-import io.gregor.shell.internal.Arguments;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.ReassignmentText;
 import java.util.List;
@@ -14,18 +13,14 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the reassignments of the whole cluster. Shared: any thread. */
-@Component(service = ReassignmentCommands.class, immediate = true)
-@ShellScope(scope = "reassignment", function = "list", example = "reassignment:list topic=orders")
-public final class ReassignmentCommands {
-    private static final Syntax LIST = Syntax.of(ReassignmentCommands.class, "reassignment", "list");
-
+@Component
+public final class ReassignmentCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ReplicationView view;
 
+    @Command(name = "reassignment:list", example = "reassignment:list topic=orders")
     @Descriptor("replicas that move between brokers: progress, rate, time left, and what limits them")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         return ReassignmentText.list(ReplicaCommands.require(view).reassignments(), filters);
     }
 }

@@ -4,8 +4,9 @@ import io.gregor.internal.change.ConfigReload;
 import io.gregor.internal.change.ConfigReload.Result;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Printable;
 import java.time.Duration;
@@ -22,10 +23,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** The command behind {@code gregor reload}. Shared: any thread. */
-@Component(service = ReloadCommands.class, immediate = true)
-@ShellScope(scope = "config", function = "reload", example = "config:reload --dry-run")
-public final class ReloadCommands {
-    private static final Syntax RELOAD = Syntax.of(ReloadCommands.class, "config", "reload");
+@Component
+public final class ReloadCommands implements CommandSet {
     private static final Duration STEP = Duration.ofMillis(500);
     private static final String LATE = "the reload goes on, change:list shows its result";
 
@@ -44,10 +43,11 @@ public final class ReloadCommands {
         this.file = file;
     }
 
+    @Command(name = "config:reload", example = "config:reload --dry-run")
     @Descriptor("reads the configuration file and logback.xml again, and applies what can change live")
     @Arguments("[--dry-run]: validates the configuration file's changes without applying them")
-    public Details reload(CommandSession session, String... typed) {
-        boolean isDryRun = RELOAD.read(typed).has("--dry-run");
+    public Details reload(CommandSession session, ParsedArguments words) {
+        boolean isDryRun = words.has("--dry-run");
         ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> "", STEP);
         Result result = waiter.until(file.reload(Caller.of(session).user(), isDryRun), LATE);
         if (result.outcome().error().isFailure()) {

@@ -4,8 +4,8 @@ import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.PartitionText;
@@ -22,15 +22,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the replicas of the whole cluster. Shared: any thread. */
-@Component(service = ReplicaCommands.class, immediate = true)
-@ShellScope(
-        scope = "replica",
-        function = {"list", "show", "verify"},
-        example = {"replica:list --problems", "replica:show orders-0", "replica:verify orders-0"})
-public final class ReplicaCommands {
-    private static final Syntax LIST = Syntax.of(ReplicaCommands.class, "replica", "list");
-    private static final Syntax SHOW = Syntax.of(ReplicaCommands.class, "replica", "show");
-    private static final Syntax VERIFY = Syntax.of(ReplicaCommands.class, "replica", "verify");
+@Component
+public final class ReplicaCommands implements CommandSet {
     private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -39,20 +32,21 @@ public final class ReplicaCommands {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LogVerifier verifier;
 
+    @Command(name = "replica:list", example = "replica:list --problems")
     @Descriptor("partitions of the cluster: leader, ISR, and which replica is out of sync, since when and why")
     @Arguments({
         Table.FILTERS,
         "[--problems]: only what is offline, under-min-isr, under-replicated, incomplete, damaged or uncleanable"
     })
-    public Table list(String... typed) {
-        ParsedArguments words = LIST.read(typed);
+    public Table list(ParsedArguments words) {
         return PartitionText.list(require(view).partitions(), words.from(0), words.has("--problems"));
     }
 
+    @Command(name = "replica:show", example = "replica:show orders-0")
     @Descriptor("the replicas of one partition: role, rack, end offset, lag, size and log directory")
     @Arguments("PARTITION: the topic, a hyphen and the number of the partition")
-    public Details show(String... typed) {
-        String name = SHOW.read(typed).word(0);
+    public Details show(ParsedArguments words) {
+        String name = words.word(0);
         TopicPartition partition = parse(name);
         ReplicationView.Report<PartitionStatus> report = require(view).partition(partition);
         if (report.rows().isEmpty()) {
@@ -61,10 +55,11 @@ public final class ReplicaCommands {
         return PartitionText.show(report.rows().get(0), report.unanswered());
     }
 
+    @Command(name = "replica:verify", example = "replica:verify orders-0")
     @Descriptor("reads this broker's logs and checks every batch; damage is healed from another replica")
     @Arguments("[PARTITION]: the topic, a hyphen and the number of the partition; without it, all on this broker")
-    public Table verify(String... typed) {
-        Optional<TopicPartition> only = VERIFY.read(typed).find(0).map(ReplicaCommands::parse);
+    public Table verify(ParsedArguments words) {
+        Optional<TopicPartition> only = words.find(0).map(ReplicaCommands::parse);
         List<LogVerifier.Verified> logs;
         try {
             logs = require(verifier)

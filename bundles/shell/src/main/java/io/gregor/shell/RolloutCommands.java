@@ -3,6 +3,7 @@ package io.gregor.shell;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.internal.rollout.Rollouts;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.TrialTerms;
@@ -28,12 +29,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about rollouts, and what the commands that start one have in common. Shared: any thread. */
-@Component(service = RolloutCommands.class, immediate = true)
-@ShellScope(
-        scope = "rollout",
-        function = {"show", "abort"},
-        example = {"rollout:show", "rollout:abort"})
-public final class RolloutCommands {
+@Component(service = {CommandSet.class, RolloutCommands.class})
+public final class RolloutCommands implements CommandSet {
     static final String FOR =
             "[--for TIME]: how long the first node is watched; default 30s. The others get at most 10s";
     static final String MAX_ERRORS = "[--max-errors N%]: how far an error rate may exceed the expected one; default 1%";
@@ -48,6 +45,7 @@ public final class RolloutCommands {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Rollouts rollouts;
 
+    @Command(name = "rollout:show", example = "rollout:show")
     @Descriptor("the current or last rollout of each node")
     public Table show() {
         Table table = new Table("NODE", "ROLLOUT", "CHANGE", "STATE");
@@ -58,6 +56,7 @@ public final class RolloutCommands {
         return table.inField("nodes");
     }
 
+    @Command(name = "rollout:abort", example = "rollout:abort")
     @Descriptor("ends the rollout in progress, from any broker; all nodes go back")
     public Details abort(CommandSession session) {
         return Details.message(

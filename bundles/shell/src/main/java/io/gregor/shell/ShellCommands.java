@@ -1,11 +1,12 @@
 package io.gregor.shell;
 
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandNames;
 import io.gregor.shell.internal.CommandPages;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.RegisteredCommands;
 import io.gregor.shell.internal.Suggestions;
-import io.gregor.shell.internal.Syntax;
 import java.util.List;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -15,14 +16,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
 /** Commands about the shell itself. Immutable. */
-@Component(service = ShellCommands.class, immediate = true)
-@ShellScope(
-        scope = "shell",
-        function = {"complete", "suggest"},
-        example = {"shell:complete li", "shell:suggest -- topic:read ord"})
-public final class ShellCommands {
-    private static final Syntax SUGGEST = Syntax.of(ShellCommands.class, "shell", "suggest");
-
+@Component
+public final class ShellCommands implements CommandSet {
     private final CommandPages pages;
 
     /** Called by Declarative Services. */
@@ -31,6 +26,7 @@ public final class ShellCommands {
         this.pages = new RegisteredCommands(bundle);
     }
 
+    @Command(name = "shell:complete", example = "shell:complete li")
     @Descriptor("the command names with this prefix, one a line")
     public String complete(CommandSession session, @Descriptor("the first letters") String prefix) {
         return String.join("\n", CommandNames.of(session).startingWith(prefix));
@@ -41,11 +37,11 @@ public final class ShellCommands {
         return complete(session, "");
     }
 
+    @Command(name = "shell:suggest", example = "shell:suggest -- topic:read ord")
     @Descriptor("what the last word of a command can become, one a line: commands, options and names")
     @Arguments("WORD...: the words so far, after --; the last may be empty")
-    public @Nullable String suggest(CommandSession session, String... typed) {
-        List<String> found =
-                new Suggestions(session, pages).of(SUGGEST.read(typed).from(0));
+    public @Nullable String suggest(CommandSession session, ParsedArguments words) {
+        List<String> found = new Suggestions(session, pages).of(words.from(0));
         return found.isEmpty() ? null : String.join("\n", found);
     }
 }

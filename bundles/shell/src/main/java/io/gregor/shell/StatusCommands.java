@@ -5,8 +5,9 @@ import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Printable;
 import java.time.Duration;
@@ -23,10 +24,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** The command behind {@code gregor status}. Shared: any thread. */
-@Component(service = StatusCommands.class, immediate = true)
-@ShellScope(scope = "node", function = "status", example = "node:status")
-public final class StatusCommands {
-    private static final Syntax STATUS = Syntax.of(StatusCommands.class, "node", "status");
+@Component
+public final class StatusCommands implements CommandSet {
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final Duration STEP = Duration.ofMillis(200);
 
@@ -41,10 +40,11 @@ public final class StatusCommands {
         this.readiness = readiness;
     }
 
+    @Command(name = "node:status", example = "node:status")
     @Descriptor("whether this node is ready, and if not why; as /readyz")
     @Arguments("[--wait]: waits up to 10 seconds for the node to become ready")
-    public Details status(CommandSession session, String... typed) {
-        long deadlineNs = System.nanoTime() + (STATUS.read(typed).has("--wait") ? WAIT.toNanos() : 0);
+    public Details status(CommandSession session, ParsedArguments words) {
+        long deadlineNs = System.nanoTime() + (words.has("--wait") ? WAIT.toNanos() : 0);
         ProgressWaiter progress = new ProgressWaiter(
                 ProgressWaiter.console(session), () -> readiness.state().text(), STEP);
         State state = readiness.state();

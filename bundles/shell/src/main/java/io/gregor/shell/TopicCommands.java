@@ -2,8 +2,8 @@ package io.gregor.shell;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.RecordReader;
@@ -18,21 +18,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** Commands about the topics of the whole cluster, and to try one out. Immutable. */
-@Component(service = TopicCommands.class, immediate = true)
-@ShellScope(
-        scope = "topic",
-        function = {"list", "create", "write", "read"},
-        example = {
-            "topic:list --sort -records --top 5",
-            "topic:create orders --partitions 6 --set retention.ms=86400000",
-            "topic:write orders hello --key customer-7",
-            "topic:read orders --count 3"
-        })
-public final class TopicCommands {
-    private static final Syntax LIST = Syntax.of(TopicCommands.class, "topic", "list");
-    private static final Syntax CREATE = Syntax.of(TopicCommands.class, "topic", "create");
-    private static final Syntax WRITE = Syntax.of(TopicCommands.class, "topic", "write");
-    private static final Syntax READ = Syntax.of(TopicCommands.class, "topic", "read");
+@Component
+public final class TopicCommands implements CommandSet {
     private static final int DEFAULT_RECORDS = 10;
     private static final int MOST_RECORDS = 200;
 
@@ -46,13 +33,13 @@ public final class TopicCommands {
         this.nodeId = node.nodeId();
     }
 
+    @Command(name = "topic:list", example = "topic:list --sort -records --top 5")
     @Descriptor("topics of the cluster: partitions, replicas, problems, records, own settings")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         return cluster.with(calls -> new Topics(calls).list()).matching(filters);
     }
 
+    @Command(name = "topic:create", example = "topic:create orders --partitions 6 --set retention.ms=86400000")
     @Descriptor("creates a topic")
     @Arguments({
         "NAME: letters, digits, dots, underscores and hyphens",
@@ -61,8 +48,7 @@ public final class TopicCommands {
         "[--set KEY=VALUE]...: a setting of the topic, such as cleanup.policy=compact",
         "[--dry-run]: validates the topic without creating it"
     })
-    public Details create(String... typed) {
-        ParsedArguments words = CREATE.read(typed);
+    public Details create(ParsedArguments words) {
         Topics.Wanted wanted = new Topics.Wanted(
                 words.word(0),
                 words.number("--partitions", 1, Integer.MAX_VALUE).orElse(-1),
@@ -71,6 +57,7 @@ public final class TopicCommands {
         return cluster.with(calls -> new Topics(calls).create(nodeId, wanted, words.has("--dry-run")));
     }
 
+    @Command(name = "topic:write", example = "topic:write orders hello --key customer-7")
     @Descriptor("writes one record, and waits for all in-sync replicas")
     @Arguments({
         "TOPIC: a topic that exists",
@@ -79,14 +66,14 @@ public final class TopicCommands {
         "[--header KEY=VALUE]...: a header",
         "[--partition N]: default: by the key as Java's producer, or any without a key"
     })
-    public Details write(String... typed) {
-        ParsedArguments words = WRITE.read(typed);
+    public Details write(ParsedArguments words) {
         RecordWriter.Content content =
                 new RecordWriter.Content(words.value("--key"), words.word(1), words.pairs(words.values("--header")));
         OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
         return cluster.with(calls -> new RecordWriter(calls).write(words.word(0), partition, content));
     }
 
+    @Command(name = "topic:read", example = "topic:read orders --count 3")
     @Descriptor("the last records of a topic, oldest first; joins no group")
     @Arguments({
         "TOPIC: a topic that exists",
@@ -94,8 +81,7 @@ public final class TopicCommands {
         "[--partition N]: only this partition",
         "[--from OFFSET]: the first records from this offset on; 0 is the beginning"
     })
-    public Table read(String... typed) {
-        ParsedArguments words = READ.read(typed);
+    public Table read(ParsedArguments words) {
         int count = words.number("--count", 1, MOST_RECORDS).orElse(DEFAULT_RECORDS);
         OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
         OptionalLong from = words.longNumber("--from", 0, Long.MAX_VALUE);

@@ -1,8 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.transactions.TransactionCoordinator;
-import io.gregor.shell.internal.Arguments;
-import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
@@ -26,10 +25,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about transactions. Shared: any thread. */
-@Component(service = TransactionCommands.class, immediate = true)
-@ShellScope(scope = "transaction", function = "list", example = "transaction:list state=Ongoing")
-public final class TransactionCommands {
-    private static final Syntax LIST = Syntax.of(TransactionCommands.class, "transaction", "list");
+@Component
+public final class TransactionCommands implements CommandSet {
     private static final long LIMIT_S = 10;
     private static final int AT_ONCE = 1000;
     private static final Set<String> UNDER_WAY =
@@ -50,10 +47,9 @@ public final class TransactionCommands {
         this.clockMs = clockMs;
     }
 
+    @Command(name = "transaction:list", example = "transaction:list state=Ongoing")
     @Descriptor("transactional ids that this broker coordinates: state, producer, time-out, duration, partitions")
-    @Arguments(Table.FILTERS)
-    public Table list(String... typed) {
-        List<String> filters = LIST.read(typed).from(0);
+    public Table list(List<String> filters) {
         TransactionCoordinator present = coordinator;
         if (present == null) {
             throw new IllegalArgumentException(

@@ -4,10 +4,11 @@ import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.LoadReader;
 import io.gregor.shell.internal.MachineLoad;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.RoleLoad;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.TuningTable;
 import io.gregor.shell.internal.output.Details;
 import java.util.List;
@@ -23,11 +24,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** The command that finds the bottleneck of request processing. Shared: any thread. */
-@Component(service = TuneCommands.class, immediate = true)
-@ShellScope(scope = "tune", function = "show", example = "tune:show broker")
-public final class TuneCommands {
-    private static final Syntax SHOW = Syntax.of(TuneCommands.class, "tune", "show");
-
+@Component
+public final class TuneCommands implements CommandSet {
     private final LoadReader reading = new LoadReader();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -36,10 +34,11 @@ public final class TuneCommands {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
+    @Command(name = "tune:show", example = "tune:show broker")
     @Descriptor("the last minute's metrics in the order to check them, and the setting to change")
     @Arguments("[ROLE]: broker or controller alone")
-    public Details show(String... typed) throws InterruptedException {
-        Optional<String> wanted = SHOW.read(typed).find(0);
+    public Details show(ParsedArguments words) throws InterruptedException {
+        Optional<String> wanted = words.find(0);
         MachineLoad machine = reading.machine();
         SortedMap<String, TransportView> transportOf = ByRole.sorted(transports);
         SortedMap<String, RoleLoad> readings = new TreeMap<>();

@@ -12,9 +12,9 @@ import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
-import io.gregor.shell.internal.Syntax;
 import io.gregor.shell.internal.TrialTerms;
 import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Cell;
@@ -37,21 +37,14 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** The commands behind {@code gregor update}. Shared: any thread. */
-@Component(service = UpdateCommands.class, immediate = true)
-@ShellScope(
-        scope = "update",
-        function = {"show", "apply", "undo"},
-        example = {"update:show", "update:apply /opt/gregor-0.1.1.tar.gz --dry-run", "update:undo"})
-public final class UpdateCommands {
+@Component
+public final class UpdateCommands implements CommandSet {
     private static final String FOR = "[--for TIME]: how long new handlers are watched, up to 2m; default 5s";
     private static final String DRY_RUN = "[--dry-run]: only shows what would change, and how";
     private static final String CLUSTER = "--cluster";
     private static final String SKIP = "[--skip NODE]...: with --cluster, leaves out a node, such as one that is down";
     private static final List<String> ONLY_OF_CLUSTER =
             List.of("--max-errors", "--max-latency", "--allow-idle", "--skip");
-    private static final Syntax SHOW = Syntax.of(UpdateCommands.class, "update", "show");
-    private static final Syntax APPLY = Syntax.of(UpdateCommands.class, "update", "apply");
-    private static final Syntax UNDO = Syntax.of(UpdateCommands.class, "update", "undo");
     private static final Duration WATCH = Duration.ofSeconds(5);
     private static final Duration LONGEST_WATCH = Duration.ofMinutes(2);
     private static final Duration STEP = Duration.ofMillis(200);
@@ -71,10 +64,11 @@ public final class UpdateCommands {
         this.updates = updates;
     }
 
+    @Command(name = "update:show", example = "update:show")
     @Descriptor("the release that runs, the one that is installed, and the one that update:undo goes back to")
     @Arguments("[--cluster]: lists the release of every node")
-    public Output show(String... typed) {
-        if (SHOW.read(typed).has(CLUSTER)) {
+    public Output show(ParsedArguments words) {
+        if (words.has(CLUSTER)) {
             return releases();
         }
         Status status = updates.status();
@@ -112,6 +106,7 @@ public final class UpdateCommands {
                 .with(name + "Directory", release == null ? null : release.directory());
     }
 
+    @Command(name = "update:apply", example = "update:apply /opt/gregor-0.1.1.tar.gz --dry-run")
     @Descriptor("takes over a newer release of Gregor without a restart: all of its changes, or none")
     @Arguments({
         "FILE: the release's .tar.gz or folder, with its absolute path on the node's machine",
@@ -123,8 +118,7 @@ public final class UpdateCommands {
         RolloutCommands.ALLOW_IDLE,
         SKIP
     })
-    public Details apply(CommandSession session, String... typed) {
-        ParsedArguments words = APPLY.read(typed);
+    public Details apply(CommandSession session, ParsedArguments words) {
         Path distribution = words.file(0);
         if (words.has(CLUSTER)) {
             return RolloutCommands.follow(
@@ -133,10 +127,10 @@ public final class UpdateCommands {
         return follow(session, updates.apply(distribution, order(session, words)));
     }
 
+    @Command(name = "update:undo", example = "update:undo")
     @Descriptor("goes back to the release before the last update, without a restart")
     @Arguments({FOR, DRY_RUN, "[--cluster]: on all nodes that run the newest release, one after the other", SKIP})
-    public Details undo(CommandSession session, String... typed) {
-        ParsedArguments words = UNDO.read(typed);
+    public Details undo(CommandSession session, ParsedArguments words) {
         if (words.has(CLUSTER)) {
             return RolloutCommands.follow(session, lines -> cluster().undo(terms(session, words), lines), CLUSTER_LATE);
         }

@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import static io.gregor.shell.Typed.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,9 +43,11 @@ class AclCommandsTest {
 
     @Test
     void listsWhatMatches() {
-        DocumentedNames.check("acl:list", commands.list());
-        assertThat(commands.list("permission=DENY").text()).contains("orders").doesNotContain("alice");
-        assertThat(commands.list().text()).contains("PREFIXED", "LITERAL", "User:alice", "10.0.0.1");
+        DocumentedNames.check("acl:list", commands.list(List.of()));
+        assertThat(commands.list(List.of("permission=DENY")).text())
+                .contains("orders")
+                .doesNotContain("alice");
+        assertThat(commands.list(List.of()).text()).contains("PREFIXED", "LITERAL", "User:alice", "10.0.0.1");
     }
 
     @Test
@@ -53,19 +56,24 @@ class AclCommandsTest {
         add("short", PatternType.LITERAL, "User:a", "::1", AclOperation.READ, AclPermissionType.ALLOW);
 
         for (String filter : List.of("host=::1", "HOST=[::1]", "host=0:0:0:0:0:0:0:1")) {
-            assertThat(commands.list(filter).text()).contains("full", "short").doesNotContain("ord");
+            assertThat(commands.list(List.of(filter)).text())
+                    .contains("full", "short")
+                    .doesNotContain("ord");
         }
     }
 
     @Test
     void saysByWhichRightsSomethingIsAllowedOrDenied() {
-        assertThat(commands.test(SESSION, "User:alice", "read", "topic:orders").text())
+        assertThat(commands.test(SESSION, words(commands, "test", "User:alice", "read", "topic:orders"))
+                        .text())
                 .isEqualTo("allowed: User:alice READ on topic:orders\n"
                         + "  by ALLOW User:alice from * READ on TOPIC PREFIXED ord");
-        assertThat(commands.test(SESSION, "User:alice", "DESCRIBE", "topic:orders")
+        assertThat(commands.test(SESSION, words(commands, "test", "User:alice", "DESCRIBE", "topic:orders"))
                         .text())
                 .contains("allowed: ", "by ALLOW User:alice from * READ");
-        assertThat(commands.test(SESSION, "User:alice", "READ", "topic:orders", "--host", "10.0.0.1")
+        assertThat(commands.test(
+                                SESSION,
+                                words(commands, "test", "User:alice", "READ", "topic:orders", "--host", "10.0.0.1"))
                         .text())
                 .isEqualTo("denied: User:alice READ on topic:orders\n"
                         + "  by DENY User:* from 10.0.0.1 ALL on TOPIC LITERAL orders");
@@ -73,20 +81,23 @@ class AclCommandsTest {
 
     @Test
     void saysWhenNoRightIsAboutIt() {
-        assertThat(commands.test(SESSION, "User:alice", "WRITE", "topic:orders").text())
+        assertThat(commands.test(SESSION, words(commands, "test", "User:alice", "WRITE", "topic:orders"))
+                        .text())
                 .isEqualTo("denied: User:alice WRITE on topic:orders\n  no ACL allows it");
-        assertThat(commands.test(SESSION, "User:root", "ALTER", "cluster").text())
+        assertThat(commands.test(SESSION, words(commands, "test", "User:root", "ALTER", "cluster"))
+                        .text())
                 .startsWith("allowed: User:root ALTER on cluster:kafka-cluster\n  no ACL matches: a super user");
     }
 
     @Test
     void refusesInvalidArguments() {
-        assertThatThrownBy(() -> commands.test(SESSION, "User:a", "READ", "table:x"))
+        assertThatThrownBy(() -> commands.test(SESSION, words(commands, "test", "User:a", "READ", "table:x")))
                 .hasMessage("resource=table:x must look like topic:orders, group:g or cluster");
-        assertThatThrownBy(() -> commands.test(SESSION, "User:a", "LOOK", "topic:x"))
+        assertThatThrownBy(() -> commands.test(SESSION, words(commands, "test", "User:a", "LOOK", "topic:x")))
                 .hasMessage("operation=LOOK must be an operation such as READ or WRITE");
         commands.authorizations = List.of();
-        assertThatThrownBy(commands::list).hasMessageStartingWith("no authorizer: everything is allowed");
+        assertThatThrownBy(() -> commands.list(List.of()))
+                .hasMessageStartingWith("no authorizer: everything is allowed");
     }
 
     @Test
@@ -94,13 +105,17 @@ class AclCommandsTest {
         add("t", PatternType.LITERAL, "User:CN=a,OU=b", "::/64", AclOperation.READ, AclPermissionType.ALLOW);
 
         for (String host : List.of("::1", "[::1]")) {
-            assertThat(commands.test(SESSION, "User:CN=a,OU=b", "READ", "topic:t", "--host", host)
+            assertThat(commands.test(
+                                    SESSION,
+                                    words(commands, "test", "User:CN=a,OU=b", "READ", "topic:t", "--host", host))
                             .text())
                     .contains("by ALLOW User:CN=a,OU=b from ::/64");
         }
-        assertThat(commands.test(SESSION, "User:CN=a, OU=b", "READ", "topic:t").text())
+        assertThat(commands.test(SESSION, words(commands, "test", "User:CN=a, OU=b", "READ", "topic:t"))
+                        .text())
                 .contains("matches no certificate");
-        assertThat(commands.test(SESSION, "User:bob", "READ", "topic:orders").text())
+        assertThat(commands.test(SESSION, words(commands, "test", "User:bob", "READ", "topic:orders"))
+                        .text())
                 .endsWith("no ACL allows it");
     }
 

@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import static io.gregor.shell.Typed.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,11 +31,11 @@ class CertificateCommandsTest {
                 row("SSL", "key store", nowMs + TimeUnit.DAYS.toMillis(3) + TimeUnit.HOURS.toMillis(1) + 60_000, ""),
                 row("SSL", "trust store", nowMs - 1, "file is gone"))));
 
-        assertThat(commands.list("store=key").text())
+        assertThat(commands.list(List.of("store=key")).text())
                 .contains(" 3d01h ", " key ", " CN=a ")
                 .doesNotContain("trust");
-        DocumentedNames.check("certificate:list", commands.list());
-        assertThat(commands.list("store=trust").text()).contains(" expired ", "file is gone");
+        DocumentedNames.check("certificate:list", commands.list(List.of()));
+        assertThat(commands.list(List.of("store=trust")).text()).contains(" expired ", "file is gone");
     }
 
     @Test
@@ -42,8 +43,9 @@ class CertificateCommandsTest {
         commands.all =
                 List.of(new FakeCertificates(List.of()), new FakeCertificates(List.of(row("SSL", "key store", 0, ""))));
 
-        assertThat(commands.reload(SESSION, "ssl").text()).isEqualTo("listener=SSL read again");
-        assertThatThrownBy(() -> commands.reload(SESSION, "OTHER"))
+        assertThat(commands.reload(SESSION, words(commands, "reload", "ssl")).text())
+                .isEqualTo("listener=SSL read again");
+        assertThatThrownBy(() -> commands.reload(SESSION, words(commands, "reload", "OTHER")))
                 .hasMessage("no listener=OTHER with certificates, certificate:list shows those that have some");
     }
 

@@ -38,12 +38,12 @@ class ConnectionCommandsTest {
                 Map.entry(
                         Map.of("role", "broker"), new Shown(List.of(row("b-1", "kcat", 1), row("b-2", "new", 10001)))));
 
-        assertThat(commands.list().text().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
+        assertThat(commands.list(List.of()).text().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "broker L 0 b-1 kcat User:ANONYMOUS muted Fetch 10 20 3m05s 2s",
                         "broker L 0 b-2 new User:ANONYMOUS muted api=10001 10 20 3m05s 2s",
                         "controller L 0 c-1 gregor User:ANONYMOUS muted - 10 20 3m05s 2s");
-        assertThat(commands.list("client=kcat").text()).contains("b-1").doesNotContain("b-2", "c-1");
+        assertThat(commands.list(List.of("client=kcat")).text()).contains("b-1").doesNotContain("b-2", "c-1");
     }
 
     @Test
@@ -57,7 +57,7 @@ class ConnectionCommandsTest {
                 new ThrottledRow(ClientQuotaType.PRODUCE, "alice", "app", 903));
         commands.quotas = List.of(Map.entry(Map.of("role", "broker"), view));
 
-        assertThat(Json.of(commands.list()))
+        assertThat(Json.of(commands.list(List.of())))
                 .contains(
                         "\"clientSoftware\":\"kcat\",\"clientVersion\":\"1.7\"",
                         "\"throttledBy\":\"producer_byte_rate\"");

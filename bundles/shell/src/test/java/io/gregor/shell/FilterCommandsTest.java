@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import static io.gregor.shell.Typed.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,8 +26,8 @@ class FilterCommandsTest {
                         view(row("masking", FilterRow.State.IN, ""), row("audit", FilterRow.State.OUT, "it threw"))),
                 Map.entry(Map.of("role", "controller"), view()));
 
-        DocumentedNames.check("filter:list", commands.list());
-        assertThat(commands.list().text().lines().skip(1).map(line -> line.replaceAll(" +", " ")
+        DocumentedNames.check("filter:list", commands.list(List.of()));
+        assertThat(commands.list(List.of()).text().lines().skip(1).map(line -> line.replaceAll(" +", " ")
                         .trim()))
                 .containsExactly(
                         "broker masking b 1.0.0 Produce,10000 EXTERNAL all 5 closed IN 4 1 2 100",
@@ -39,10 +40,12 @@ class FilterCommandsTest {
                 Map.of("role", "broker"),
                 view(row("masking", FilterRow.State.IN, ""), row("audit", FilterRow.State.OUT, "it threw"))));
 
-        assertThat(commands.reset(SESSION, "audit").text()).isEqualTo("filter=audit role=broker is enabled again");
-        assertThatThrownBy(() -> commands.reset(SESSION, "masking"))
+        assertThat(commands.reset(SESSION, words(commands, "reset", "audit")).text())
+                .isEqualTo("filter=audit role=broker is enabled again");
+        assertThatThrownBy(() -> commands.reset(SESSION, words(commands, "reset", "masking")))
                 .hasMessage("filter=masking cannot be reset: state=IN role=broker");
-        assertThatThrownBy(() -> commands.reset(SESSION, "nobody")).hasMessageContaining("there is no filter");
+        assertThatThrownBy(() -> commands.reset(SESSION, words(commands, "reset", "nobody")))
+                .hasMessageContaining("there is no filter");
     }
 
     private static FilterRow row(String name, FilterRow.State state, String reason) {

@@ -24,16 +24,18 @@ class LogDirCommandsTest {
                 LogDirectories.class,
                 (proxy, method, arguments) -> method.getName().equals("rows") ? rows : null);
 
-        assertThat(commands.list().text().lines().map(line -> line.replaceAll(" +", " ")))
+        assertThat(commands.list(List.of()).text().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "PATH ID STATE PARTITIONS BYTES MOVING-IN",
                         "/data/0 " + id + " cordoned 12 4096 1",
                         "/data/1 - failed 0 0 0");
-        assertThat(commands.list("state=failed").text()).contains("/data/1").doesNotContain("/data/0");
+        assertThat(commands.list(List.of("state=failed")).text())
+                .contains("/data/1")
+                .doesNotContain("/data/0");
     }
 
     @Test
     void saysWhenThereIsNoBroker() {
-        assertThatThrownBy(commands::list).hasMessageContaining("no broker that is ready");
+        assertThatThrownBy(() -> commands.list(List.of())).hasMessageContaining("no broker that is ready");
     }
 }

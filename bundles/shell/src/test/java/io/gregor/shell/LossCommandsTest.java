@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import static io.gregor.shell.Typed.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,28 +41,30 @@ class LossCommandsTest {
 
     @Test
     void onlyExplainsUnlessTheLossIsConfirmed() {
-        assertThat(commands.accept(SESSION, "--all").text())
+        assertThat(commands.accept(SESSION, words(commands, "accept", "--all")).text())
                 .contains("nothing was changed", "orders-0: ", "offset=1000", "orders-1: ", "for good", "--with-loss");
         assertThat(accepted).isEmpty();
     }
 
     @Test
     void acceptsOnlyTheNamedPartitions() {
-        commands.accept(SESSION, "orders-1", "--with-loss");
+        commands.accept(SESSION, words(commands, "accept", "orders-1", "--with-loss"));
 
         assertThat(accepted).containsExactly(SECOND);
     }
 
     @Test
     void oneWrongNameAcceptsNothing() {
-        assertThatThrownBy(() -> commands.accept(SESSION, "orders-1", "order-0", "--with-loss"))
+        assertThatThrownBy(
+                        () -> commands.accept(SESSION, words(commands, "accept", "orders-1", "order-0", "--with-loss")))
                 .hasMessageContaining("partition=order-0 waits for no decision");
         assertThat(accepted).isEmpty();
     }
 
     @Test
     void noNameDoesNotMeanAll() {
-        assertThatThrownBy(() -> commands.accept(SESSION, "--with-loss")).hasMessageContaining("--all");
+        assertThatThrownBy(() -> commands.accept(SESSION, words(commands, "accept", "--with-loss")))
+                .hasMessageContaining("--all");
         assertThat(accepted).isEmpty();
     }
 }

@@ -46,7 +46,7 @@ class QuotaCommandsTest {
                         new ThrottledRow(ClientQuotaType.PRODUCE, "bob", "app", 10)),
                 () -> List.of(new ThrottledRow(ClientQuotaType.REQUEST, "bob", "app", 250)));
 
-        assertThat(commands.list().text().lines().map(line -> line.replaceAll("  +", "|")))
+        assertThat(commands.list(List.of()).text().lines().map(line -> line.replaceAll("  +", "|")))
                 .containsExactly(
                         "ENTITY|KEY|VALUE|HELD-BACK",
                         "client-id=app|consumer_byte_rate|2048|-",
@@ -54,15 +54,17 @@ class QuotaCommandsTest {
                         "ip=10.0.0.1|connection_creation_rate|3|-",
                         "user=<default>|producer_byte_rate|1024|1 for 10ms",
                         "user=alice client-id=<default>|producer_byte_rate|1048576|2 for 3s");
-        DocumentedNames.check("quota:list", commands.list());
-        assertThat(commands.list("entity~alice").text()).contains("1048576").doesNotContain("2048");
+        DocumentedNames.check("quota:list", commands.list(List.of()));
+        assertThat(commands.list(List.of("entity~alice")).text())
+                .contains("1048576")
+                .doesNotContain("2048");
     }
 
     @Test
     void saysWhenThereIsNoMetadata() {
         commands.metadata = List.of();
 
-        assertThatThrownBy(commands::list).hasMessageContaining("no metadata yet");
+        assertThatThrownBy(() -> commands.list(List.of())).hasMessageContaining("no metadata yet");
     }
 
     private void quota(String key, double value, @Nullable String... entity) {

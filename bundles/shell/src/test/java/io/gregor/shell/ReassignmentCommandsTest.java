@@ -90,6 +90,6 @@ class ReassignmentCommandsTest {
         ReassignmentCommands commands = new ReassignmentCommands();
         commands.view =
                 Fake.of(ReplicationView.class, Map.of("reassignments", new ReplicationView.Report<>(moving, Map.of())));
-        return commands.list(filters);
+        return commands.list(List.of(filters));
     }
 }

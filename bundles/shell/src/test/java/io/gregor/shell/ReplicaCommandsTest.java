@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import static io.gregor.shell.Typed.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +47,7 @@ class ReplicaCommandsTest {
 
     @Test
     void listsEachMissingReplicaAndAdvisesOnceForEachBrokerAndCause() {
-        String text = commands.list().text();
+        String text = commands.list(words(commands, "list")).text();
 
         assertThat(lines(text))
                 .containsSubsequence(
@@ -66,17 +67,17 @@ class ReplicaCommandsTest {
 
     @Test
     void filtersSelectRowsAndTheirAdvice() {
-        assertThat(commands.list("out=3", "part=1").text())
+        assertThat(commands.list(words(commands, "list", "out=3", "part=1")).text())
                 .contains("broker 3, 1 replica:")
                 .doesNotContain("throttled");
-        assertThat(lines(commands.list("--problems").text()))
+        assertThat(lines(commands.list(words(commands, "list", "--problems")).text()))
                 .filteredOn(line -> line.startsWith("orders"))
                 .hasSize(3);
     }
 
     @Test
     void showsEachReplicaOfAPartition() {
-        assertThat(lines(commands.show("orders-2").text()))
+        assertThat(lines(commands.show(words(commands, "show", "orders-2")).text()))
                 .contains(
                         "orders-2: under-min-isr, min ISR 2, preferred leader 1, leader epoch 4",
                         "1 - leader 70 ? 1.0 MB - - /data",
@@ -95,7 +96,7 @@ class ReplicaCommandsTest {
                         "partitions", new Report<>(List.of(partition(0, Map.of()), troubled), Map.of()),
                         "partition", new Report<>(List.of(troubled), Map.of())));
 
-        assertThat(lines(commands.list("--problems").text()))
+        assertThat(lines(commands.list(words(commands, "list", "--problems")).text()))
                 .containsSubsequence(
                         "orders 1 ok 1 1,2,3 1,2,3 2 - - - damaged on 2",
                         "orders 1 ok 1 1,2,3 1,2,3 2 - - - uncleanable on 2",
@@ -104,8 +105,11 @@ class ReplicaCommandsTest {
                         "why at offset 7",
                         "broker 2, 1 replica: uncleanable")
                 .noneMatch(line -> line.startsWith("orders 0"));
-        assertThat(commands.list("cause~damaged").data().toString()).contains("cause=damaged,", "broker=2", "out=null");
-        assertThat(lines(commands.show("orders-1").text()))
+        assertThat(commands.list(words(commands, "list", "cause~damaged"))
+                        .data()
+                        .toString())
+                .contains("cause=damaged,", "broker=2", "out=null");
+        assertThat(lines(commands.show(words(commands, "show", "orders-1")).text()))
                 .contains("2 - in-sync 70 ? 1.0 MB - damaged /data", "why it grows");
     }
 
@@ -118,26 +122,35 @@ class ReplicaCommandsTest {
         commands.verifier = wanted ->
                 logs.stream().filter(log -> wanted.test(log.partition())).toList();
 
-        assertThat(lines(commands.verify().text()))
+        assertThat(lines(commands.verify(words(commands, "verify")).text()))
                 .contains(
                         "orders 0 2.0 kB whole -",
                         "orders 1 3.0 kB damaged 7,90",
                         "orders 2 0 B incomplete -",
                         "orders-2 was not read to its end: I/O error");
-        assertThat(commands.verify("orders-0").text()).contains("whole").doesNotContain("damage");
-        assertThatThrownBy(() -> commands.verify("orders-9")).hasMessageContaining("no online replica on this broker");
-        assertThatThrownBy(() -> commands.verify("orders")).hasMessageContaining("must be TOPIC-NUMBER");
+        assertThat(commands.verify(words(commands, "verify", "orders-0")).text())
+                .contains("whole")
+                .doesNotContain("damage");
+        assertThatThrownBy(() -> commands.verify(words(commands, "verify", "orders-9")))
+                .hasMessageContaining("no online replica on this broker");
+        assertThatThrownBy(() -> commands.verify(words(commands, "verify", "orders")))
+                .hasMessageContaining("must be TOPIC-NUMBER");
     }
 
     @Test
     void refusesBadInputWithAWayOut() {
-        assertThatThrownBy(() -> commands.list("colour=red")).hasMessageContaining("there are topic, part, state");
-        assertThatThrownBy(() -> commands.show("orders")).hasMessageContaining("must be TOPIC-NUMBER");
-        assertThatThrownBy(() -> commands.show("orders-99999999999")).hasMessageContaining("must be TOPIC-NUMBER");
+        assertThatThrownBy(() -> commands.list(words(commands, "list", "colour=red")))
+                .hasMessageContaining("there are topic, part, state");
+        assertThatThrownBy(() -> commands.show(words(commands, "show", "orders")))
+                .hasMessageContaining("must be TOPIC-NUMBER");
+        assertThatThrownBy(() -> commands.show(words(commands, "show", "orders-99999999999")))
+                .hasMessageContaining("must be TOPIC-NUMBER");
         commands.view = Fake.of(ReplicationView.class, Map.of("partition", new Report<>(List.of(), Map.of())));
-        assertThatThrownBy(() -> commands.show("orders-9")).hasMessageContaining("unknown partition=orders-9");
+        assertThatThrownBy(() -> commands.show(words(commands, "show", "orders-9")))
+                .hasMessageContaining("unknown partition=orders-9");
         commands.view = null;
-        assertThatThrownBy(commands::list).hasMessageContaining("run the command on a broker");
+        assertThatThrownBy(() -> commands.list(words(commands, "list")))
+                .hasMessageContaining("run the command on a broker");
     }
 
     private static List<String> lines(String text) {

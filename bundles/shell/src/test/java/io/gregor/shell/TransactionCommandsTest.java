@@ -26,13 +26,15 @@ class TransactionCommandsTest {
         ongoing.topics().add(new TopicData().setTopic("bills").setPartitions(List.of(1)));
         serve(ongoing, state("audit", "CompleteCommit", NOW_MS - 5_000));
 
-        assertThat(commands.list().text().lines().map(line -> line.replaceAll(" +", " ")))
+        assertThat(commands.list(List.of()).text().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "ID STATE PRODUCER EPOCH COORDINATOR TIME-OUT DURATION PARTITIONS",
                         "audit CompleteCommit 17 2 5 1m00s - -",
                         "pay Ongoing 17 2 3 1m00s 1m05s bills-1,orders-0,orders-3");
-        DocumentedNames.check("transaction:list", commands.list());
-        assertThat(commands.list("state=Ongoing").text()).contains("pay").doesNotContain("audit");
+        DocumentedNames.check("transaction:list", commands.list(List.of()));
+        assertThat(commands.list(List.of("state=Ongoing")).text())
+                .contains("pay")
+                .doesNotContain("audit");
     }
 
     @Test
@@ -41,16 +43,18 @@ class TransactionCommandsTest {
                 state("gone", "Empty", -1).setErrorCode(Errors.TRANSACTIONAL_ID_NOT_FOUND.code()),
                 state("here", "Empty", -1));
 
-        assertThat(commands.list().text()).contains("here").doesNotContain("gone");
+        assertThat(commands.list(List.of()).text()).contains("here").doesNotContain("gone");
     }
 
     @Test
     void saysWhyThereIsNothingToShow() {
-        assertThatThrownBy(commands::list).hasMessageContaining("no broker that is ready");
+        assertThatThrownBy(() -> commands.list(List.of())).hasMessageContaining("no broker that is ready");
 
         listed.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         serve();
-        assertThatThrownBy(commands::list).hasMessageContaining("try again").hasMessageContaining("loading");
+        assertThatThrownBy(() -> commands.list(List.of()))
+                .hasMessageContaining("try again")
+                .hasMessageContaining("loading");
     }
 
     private void serve(TransactionState... states) {

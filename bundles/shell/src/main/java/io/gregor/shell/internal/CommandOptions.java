@@ -21,8 +21,7 @@ final class CommandOptions {
 
     /** Whether the command may have its own meaning for this option. */
     boolean mayUse(String option) {
-        boolean hasSyntax = page.methods().stream().anyMatch(method -> method.isAnnotationPresent(Arguments.class));
-        return !hasSyntax && (parsesItsOptions() || declared(option).isPresent());
+        return !page.hasSyntax() && (parsesItsOptions() || declared(option).isPresent());
     }
 
     /**
@@ -31,7 +30,7 @@ final class CommandOptions {
      * @throws UsageException for an unknown option
      */
     List<Object> checked(List<Object> arguments) {
-        if (parsesItsOptions()) {
+        if (page.hasSyntax() || parsesItsOptions()) {
             return arguments;
         }
         List<Object> passed = new ArrayList<>(arguments);

@@ -63,11 +63,24 @@ public record CommandPage(String scope, String function, String example, List<Me
     }
 
     /** A method called {@code _new} serves the function {@code new}, which Java does not allow as a name. */
-    static boolean isCommand(Method method, String function) {
+    private static boolean isCommand(Method method, String function) {
         return method.getName().equals(function) || method.getName().equals("_" + function);
     }
 
+    /** Whether it declares its arguments, so that {@link Syntax} parses them instead of Gogo. */
+    boolean hasSyntax() {
+        return methods.stream().anyMatch(method -> method.isAnnotationPresent(Arguments.class) || takesFilters(method));
+    }
+
+    static boolean takesFilters(Method method) {
+        return method.isAnnotationPresent(Command.class)
+                && List.of(method.getParameterTypes()).contains(List.class);
+    }
+
     private static Usage usage(Method method) {
+        if (takesFilters(method)) {
+            return spelled(method, List.of(Table.FILTERS));
+        }
         Arguments words = method.getAnnotation(Arguments.class);
         return words == null ? typed(method) : spelled(method, List.of(words.value()));
     }

@@ -9,7 +9,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
-/** Reads help pages from the service properties and annotations of the registered commands. Immutable. */
+/** Finds the help pages of the registered commands; a plugin's come from its service properties. Immutable. */
 public final class RegisteredCommands implements CommandPages {
     private static final String COMMANDS = "(&(osgi.command.scope=*)(osgi.command.function=*))";
 
@@ -32,7 +32,10 @@ public final class RegisteredCommands implements CommandPages {
                 if (service != null) {
                     bundle.ungetService(reference);
                     String example = i < examples.size() ? examples.get(i) : "";
-                    pages.add(CommandPage.of(scope, functions.get(i), example, service.getClass()));
+                    pages.add(
+                            service instanceof DeclaredCommand declared
+                                    ? declared.page()
+                                    : CommandPage.of(scope, functions.get(i), example, service.getClass()));
                 }
             }
         }

@@ -1,12 +1,9 @@
 package io.gregor.shell.internal;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Parses a command's arguments as its {@link Arguments} declare them. Options may appear anywhere. Unknown options are
@@ -29,22 +26,9 @@ public final class Syntax {
         this.forms = forms;
     }
 
-    /** The syntax of the annotated method that serves a function. */
-    public static Syntax of(Class<?> commands, String scope, String function) {
-        Arguments arguments = Arrays.stream(commands.getMethods())
-                .filter(method -> CommandPage.isCommand(method, function))
-                .map(Syntax::arguments)
-                .flatMap(Optional::stream)
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalStateException("no @Arguments: class=" + commands + " method=" + function));
-        return new Syntax(
-                scope + ":" + function,
-                Arrays.stream(arguments.value()).map(Syntax::form).toList());
-    }
-
-    private static Optional<Arguments> arguments(Method method) {
-        return Optional.ofNullable(method.getAnnotation(Arguments.class));
+    /** The syntax of a command that {@linkplain CommandPage#hasSyntax has one}. */
+    public static Syntax of(CommandPage page) {
+        return new Syntax(page.name(), page.usages().get(0).arguments());
     }
 
     static boolean isOption(String word) {
@@ -120,7 +104,7 @@ public final class Syntax {
     }
 
     private UsageException wrong(String reason) {
-        String usage = forms.stream().collect(Collectors.joining(" "));
+        String usage = String.join(" ", forms);
         return new UsageException(reason + ", type " + command + " " + usage + "; help " + command + " shows details");
     }
 }

@@ -103,8 +103,13 @@ class CommandRunnerTest {
             add("sample", samples, function);
         }
         add("felix", samples, "lb");
-        add("connection", new ConnectionCommands(), "list");
-        add("queue", new QueueCommands(), "show");
+        DeclaredCommand.of(new ConnectionCommands()).forEach(this::add);
+        DeclaredCommand.of(new QueueCommands()).forEach(this::add);
+    }
+
+    private void add(DeclaredCommand command) {
+        processor.addCommand(command.page().scope(), command, command.page().function());
+        pages.add(command.page());
     }
 
     private void add(String scope, Object service, String function) {

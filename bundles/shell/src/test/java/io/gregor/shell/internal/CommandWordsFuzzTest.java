@@ -24,7 +24,7 @@ class CommandWordsFuzzTest {
         }
     }
 
-    private final Syntax syntax = Syntax.of(Samples.class, "sample", "roll");
+    private final Syntax syntax = Syntax.of(CommandPage.of("sample", "roll", "", Samples.class));
 
     @Test
     void optionsAreRefusedOrWithinTheirRanges() {

@@ -13,7 +13,7 @@ class CommandWordsGrowthTest {
 
     @Test
     void optionsAndDurations() {
-        Syntax syntax = Syntax.of(CommandWordsFuzzTest.Samples.class, "sample", "roll");
+        Syntax syntax = Syntax.of(CommandPage.of("sample", "roll", "", CommandWordsFuzzTest.Samples.class));
 
         Growth.in(RUN, "a=1 --for " + RUN, "a=1 --max-errors " + RUN, "a=1 " + RUN)
                 .repeating("k" + NUMBER + "=v ", "--skip 1 ")

@@ -28,7 +28,7 @@ class SyntaxTest {
         }
     }
 
-    private final Syntax make = Syntax.of(Samples.class, "sample", "make");
+    private final Syntax make = Syntax.of(CommandPage.of("sample", "make", "", Samples.class));
 
     @Test
     void findsOptionsAtAnyPosition() {
@@ -61,7 +61,8 @@ class SyntaxTest {
 
     @Test
     void readsPairsAndNumbers() {
-        ParsedArguments words = Syntax.of(Samples.class, "sample", "set").read("a=1", "b");
+        ParsedArguments words =
+                Syntax.of(CommandPage.of("sample", "set", "", Samples.class)).read("a=1", "b");
 
         assertThatThrownBy(() -> words.pairs(words.from(0))).hasMessageContaining("b must be KEY=VALUE");
         assertThatThrownBy(() -> words.pairs(List.of("a=1", "a=2"))).hasMessageContaining("given twice");

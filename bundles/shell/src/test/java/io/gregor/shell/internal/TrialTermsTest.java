@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TrialTermsTest {
-    private static final Syntax TRY = Syntax.of(PluginCommands.class, "plugin", "try");
+    private static final Syntax TRY = Syntax.of(CommandPage.of("plugin", "try", "", PluginCommands.class));
 
     @Test
     void defaultsToATenthOfTheConnectionsWithoutATimeLimit() {

@@ -1,0 +1,50 @@
+package io.gregor.shell;
+
+import io.gregor.shell.internal.CommandRunner;
+import io.gregor.shell.internal.DeclaredCommand;
+import io.gregor.shell.internal.RegisteredCommands;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.felix.service.command.CommandProcessor;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Offers Gogo the commands of each {@link CommandSet}, with the properties that a plugin's have. Shared: any thread. */
+@Component(service = CommandRegistry.class, immediate = true)
+public final class CommandRegistry {
+    private final Map<CommandSet, List<ServiceRegistration<DeclaredCommand>>> offered = new ConcurrentHashMap<>();
+    private final BundleContext bundle;
+    private final CommandRunner runner;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public CommandRegistry(@Reference CommandProcessor processor, BundleContext bundle) {
+        this.bundle = bundle;
+        this.runner = new CommandRunner(processor, new RegisteredCommands(bundle));
+    }
+
+    /** Runs the commands of all bundles. Its users stop before this component withdraws the commands. */
+    CommandRunner runner() {
+        return runner;
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addCommands(CommandSet set) {
+        offered.put(set, DeclaredCommand.of(set).map(this::offer).toList());
+    }
+
+    void removeCommands(CommandSet set) {
+        offered.getOrDefault(set, List.of()).forEach(ServiceRegistration::unregister);
+        offered.remove(set);
+    }
+
+    private ServiceRegistration<DeclaredCommand> offer(DeclaredCommand command) {
+        return bundle.registerService(DeclaredCommand.class, command, command.properties());
+    }
+}
