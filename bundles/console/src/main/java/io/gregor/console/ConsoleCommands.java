@@ -28,9 +28,9 @@ public final class ConsoleCommands {
 
     /** Called by Declarative Services. */
     @Activate
-    public ConsoleCommands(@Reference HttpListeners listeners, @Reference NodeGate gate) {
+    public ConsoleCommands(@Reference HttpListeners listeners, @Reference ConsoleUsers users) {
         this.listeners = listeners;
-        this.sessions = gate.sessions();
+        this.sessions = users.sessions();
     }
 
     /** The token is in the fragment, which a browser sends to nobody. */

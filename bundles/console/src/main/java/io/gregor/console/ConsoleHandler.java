@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class ConsoleHandler implements HttpHandler {
     private final AtomicReference<@Nullable Routes> routes = new AtomicReference<>();
     private final Readiness readiness;
-    private final NodeGate gate;
+    private final ConsoleUsers users;
     private final FlowRecorder flows;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -31,9 +31,10 @@ public final class ConsoleHandler implements HttpHandler {
 
     /** Called by Declarative Services. */
     @Activate
-    public ConsoleHandler(@Reference Readiness readiness, @Reference NodeGate gate, @Reference FlowRecorder flows) {
+    public ConsoleHandler(
+            @Reference Readiness readiness, @Reference ConsoleUsers users, @Reference FlowRecorder flows) {
         this.readiness = readiness;
-        this.gate = gate;
+        this.users = users;
         this.flows = flows;
     }
 
@@ -44,6 +45,7 @@ public final class ConsoleHandler implements HttpHandler {
     }
 
     private Routes build() {
-        return new Routes(new Backend(gate::config, readiness, gate, flows::flow, () -> Optional.ofNullable(commands)));
+        return new Routes(
+                new Backend(users::config, readiness, users, flows::flow, () -> Optional.ofNullable(commands)));
     }
 }

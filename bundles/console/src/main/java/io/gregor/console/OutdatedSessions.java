@@ -13,17 +13,17 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = NodeReconfigurable.class)
 public final class OutdatedSessions implements NodeReconfigurable {
-    private final NodeGate gate;
+    private final ConsoleUsers users;
 
     /** Called by Declarative Services. */
     @Activate
-    public OutdatedSessions(@Reference NodeGate gate) {
-        this.gate = gate;
+    public OutdatedSessions(@Reference ConsoleUsers users) {
+        this.users = users;
     }
 
     @Override
     public void beforeAnyChange() {
-        gate.sessions().endOutdated();
+        users.sessions().endOutdated();
     }
 
     @Override

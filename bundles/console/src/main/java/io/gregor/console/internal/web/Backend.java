@@ -1,6 +1,6 @@
 package io.gregor.console.internal.web;
 
-import io.gregor.console.internal.access.Gate;
+import io.gregor.console.internal.access.Users;
 import io.gregor.console.internal.flow.Flow;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
@@ -19,6 +19,6 @@ import java.util.function.Supplier;
 public record Backend(
         Supplier<NodeConfig> config,
         Readiness readiness,
-        Gate gate,
+        Users users,
         BiFunction<String, Long, Optional<Flow>> flows,
         Supplier<Optional<Commands>> commands) {}

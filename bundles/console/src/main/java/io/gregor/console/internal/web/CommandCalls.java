@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.gregor.console.internal.access.AllowedCommand;
-import io.gregor.console.internal.access.Gate;
 import io.gregor.console.internal.access.Need;
 import io.gregor.console.internal.access.OwnersSettings;
 import io.gregor.console.internal.access.Rights;
+import io.gregor.console.internal.access.Users;
 import io.gregor.console.internal.access.VisibleRows;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
@@ -36,14 +36,14 @@ final class CommandCalls {
     private final Semaphore largeTables = new Semaphore(LARGE_TABLES_AT_ONCE, true);
 
     private final Supplier<Optional<Commands>> commands;
-    private final Gate gate;
+    private final Users users;
 
     /** What a command has printed, and its notes, such as which node did not answer. */
     record Reply(Object result, List<String> notes) {}
 
-    CommandCalls(Supplier<Optional<Commands>> commands, Gate gate) {
+    CommandCalls(Supplier<Optional<Commands>> commands, Users users) {
         this.commands = commands;
-        this.gate = gate;
+        this.users = users;
     }
 
     Reply run(AllowedCommand command, Call call, Rights rights) throws IOException {
@@ -124,7 +124,7 @@ final class CommandCalls {
         if (command.name().equals(UNDO)) {
             OwnersSettings.firstIn(change.values()).ifPresent(key -> require(rights, Need.OWNER, "key=" + key));
         }
-        gate.needingAlter(change).ifPresent(key -> require(rights, Need.ALTER, "this change of key=" + key));
+        users.needingAlter(change).ifPresent(key -> require(rights, Need.ALTER, "this change of key=" + key));
     }
 
     private Commands.Result execute(AllowedCommand command, List<String> arguments, Rights rights) {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.console.internal.access.AllowedCommand;
-import io.gregor.console.internal.access.Gate;
 import io.gregor.console.internal.access.LoginAttempts;
 import io.gregor.console.internal.access.Need;
 import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.User;
+import io.gregor.console.internal.access.Users;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import java.io.IOException;
@@ -27,12 +27,12 @@ final class Logins {
     private static final int MAX_CREDENTIAL_LENGTH = 1024;
 
     private final LoginAttempts attempts = new LoginAttempts(System::nanoTime);
-    private final Gate gate;
+    private final Users users;
     private final Supplier<NodeConfig> config;
     private final Supplier<Guards> guards;
 
     Logins(Backend backend, Supplier<Guards> guards) {
-        this.gate = backend.gate();
+        this.users = backend.users();
         this.config = backend.config();
         this.guards = guards;
     }
@@ -43,8 +43,8 @@ final class Logins {
         JsonNode body = call.body();
         User user = body.has("token") ? byToken(text(body, "token")) : byPassword(call, body);
         Audit.write(call, user.who(), "login", Errors.NONE);
-        return describe(gate.rights(user, call.address()))
-                .put("key", gate.sessions().open(user));
+        return describe(users.rights(user, call.address()))
+                .put("key", users.sessions().open(user));
     }
 
     Object show(Call call) {
@@ -53,23 +53,23 @@ final class Logins {
 
     Object end(Call call) {
         rights(call);
-        gate.sessions().close(call.sessionKey());
+        users.sessions().close(call.sessionKey());
         return Map.of();
     }
 
     /** Returns the rights of the call's user, and refuses a call without one. */
     Rights rights(Call call) {
         guards.get().checkTakesSecrets(call.isPrivate());
-        Optional<User> user = gate.sessions().find(call.sessionKey());
+        Optional<User> user = users.sessions().find(call.sessionKey());
         if (user.isEmpty()) {
             call.setHeader("WWW-Authenticate", "Bearer");
             throw new Refusal(Refusal.NOT_LOGGED_IN, "no session, or it has ended: log in");
         }
-        return gate.rights(user.get(), call.address());
+        return users.rights(user.get(), call.address());
     }
 
     private User byToken(String token) {
-        return gate.sessions()
+        return users.sessions()
                 .redeem(token)
                 .orElseThrow(() -> new Refusal(
                         Refusal.NOT_LOGGED_IN, "this token is used up or too old: gregor console prints a new one"));
@@ -78,7 +78,7 @@ final class Logins {
     private User byPassword(Call call, JsonNode body) {
         String name = text(body, "user");
         String password = text(body, "password");
-        if (!gate.takesPasswords()) {
+        if (!users.takesPasswords()) {
             throw new Refusal(
                     Refusal.FORBIDDEN,
                     "this node takes no passwords while it starts or has a principal.builder.class: use gregor console");
@@ -87,7 +87,7 @@ final class Logins {
             call.setHeader("Retry-After", String.valueOf(LoginAttempts.WINDOW.toSeconds()));
             throw new Refusal(Refusal.TOO_MANY, "too many wrong passwords: try again in a minute");
         }
-        Optional<User> user = gate.check(name, password);
+        Optional<User> user = users.check(name, password);
         if (user.isEmpty()) {
             Audit.write(call, "User:" + name, "login", Errors.SASL_AUTHENTICATION_FAILED);
             throw new Refusal(Refusal.NOT_LOGGED_IN, "wrong user name or password");

@@ -47,7 +47,7 @@ public final class Routes {
         add("GET", "/session", logins::show);
         add("DELETE", "/session", logins::end);
         add("GET", "/flow", this::flow);
-        CommandCalls commands = new CommandCalls(backend.commands(), backend.gate());
+        CommandCalls commands = new CommandCalls(backend.commands(), backend.users());
         for (AllowedCommand command : AllowedCommand.ALL) {
             responders.put(routeOf(command), call -> commands.run(command, call, logins.rights(call)));
         }
@@ -107,7 +107,7 @@ public final class Routes {
                 state.isReady(),
                 state.text(),
                 takesSecrets,
-                takesSecrets && backend.gate().takesPasswords());
+                takesSecrets && backend.users().takesPasswords());
     }
 
     /** All that a stranger learns. */

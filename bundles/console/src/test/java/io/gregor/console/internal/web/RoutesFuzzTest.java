@@ -9,11 +9,11 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.console.internal.access.AllowedCommand;
-import io.gregor.console.internal.access.Gate;
 import io.gregor.console.internal.access.Need;
 import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.Sessions;
 import io.gregor.console.internal.access.User;
+import io.gregor.console.internal.access.Users;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
 import io.gregor.testing.FakeAuthorization;
@@ -205,7 +205,7 @@ class RoutesFuzzTest {
         return new Outcome(exchange, key, ran);
     }
 
-    private record OneUser(Sessions sessions) implements Gate {
+    private record OneUser(Sessions sessions) implements Users {
         @Override
         public Optional<String> needingAlter(Proposal change) {
             return Optional.empty();

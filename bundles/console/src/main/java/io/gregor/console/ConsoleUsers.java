@@ -1,11 +1,11 @@
 package io.gregor.console;
 
-import io.gregor.console.internal.access.Gate;
 import io.gregor.console.internal.access.PlainUsers;
 import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.ScramUsers;
 import io.gregor.console.internal.access.Sessions;
 import io.gregor.console.internal.access.User;
+import io.gregor.console.internal.access.Users;
 import io.gregor.internal.admin.SettingRights;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Proposal;
@@ -27,9 +27,9 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
-/** Knows users by the node's own credentials and authorizer. Shared: any thread. */
-@Component(service = NodeGate.class, immediate = true)
-public final class NodeGate implements Gate {
+/** Checks the logins and rights of the console, with the node's own credentials and authorizer. Shared: any thread. */
+@Component(service = ConsoleUsers.class, immediate = true)
+public final class ConsoleUsers implements Users {
     private final Sessions sessions = new Sessions(System::nanoTime);
     private final NodeConfig fixed;
 
@@ -48,7 +48,7 @@ public final class NodeGate implements Gate {
 
     /** Called by Declarative Services. */
     @Activate
-    public NodeGate(@Reference NodeConfig fixed) {
+    public ConsoleUsers(@Reference NodeConfig fixed) {
         this.fixed = fixed;
     }
 

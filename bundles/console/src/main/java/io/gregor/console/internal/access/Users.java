@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /** What the routes need to know about users. Shared: any thread. */
-public interface Gate {
+public interface Users {
     /** The tokens and sessions. */
     Sessions sessions();
 
