@@ -21,13 +21,12 @@ class HomeDirectoryTest {
     void aStartForgetsTheFilesAndTheFailureOfTheLastRun() throws IOException {
         Files.createDirectories(home.resolve("run/cache/bundle1/data"));
         Files.writeString(home.resolve("run/failure"), "no disk");
-        assertThat(new FailureFile(home).awaitReason()).contains("no disk");
 
         HomeDirectory.prepare(home, Instant.MAX);
 
         assertThat(home.resolve("run/cache")).isEmptyDirectory();
         assertThat(home.resolve("run/tmp")).isEmptyDirectory();
-        assertThat(new FailureFile(home).awaitReason()).isEmpty();
+        assertThat(home.resolve("run/failure")).doesNotExist();
     }
 
     @Test

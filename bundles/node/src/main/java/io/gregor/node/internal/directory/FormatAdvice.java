@@ -16,8 +16,9 @@ public record FormatAdvice(NodeConfig config, Settings settings) {
             "as the only voter, this node then starts without the cluster's topics, users"
                     + " and ACLs, and nodes that have them refuse it; docs/operate/cluster.md says how to keep them";
 
-    public static final String OBSERVER = "an observer that does not vote, until remove-controller has removed its previous"
-            + " directory id and add-controller has added the new one; its start prints both commands";
+    public static final String OBSERVER =
+            "an observer that does not vote, until remove-controller has removed its previous"
+                    + " directory id and add-controller has added the new one; its start prints both commands";
 
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
 
