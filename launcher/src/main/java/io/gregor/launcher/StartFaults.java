@@ -19,7 +19,8 @@ final class StartFaults implements FrameworkListener, BundleLog.ComponentErrors 
 
     /**
      * How Declarative Services says that it gives a component up. An exception from a bind or deactivate method is not
-     * among these: the component stays in order, and the cause may be a plugin's service.
+     * among these: the component stays in order, and the cause may be a plugin's service. {@code ScrPhrasesTest}
+     * provokes each phrase.
      */
     private static final Pattern GIVEN_UP = Pattern.compile("(Error during instantiation"
             + "|The (activate|start) method has thrown"
