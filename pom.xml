@@ -51,6 +51,7 @@
     <module>bundles/example-echo</module>
     <module>bundles/example-masking</module>
     <module>bundles/example-audit</module>
+    <module>tools</module>
     <module>launcher</module>
     <module>build/test-support</module>
     <module>build/archetype</module>

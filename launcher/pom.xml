@@ -51,6 +51,13 @@
       <artifactId>tools</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- A bundle has only the packages of shared that it uses, so the tools get the whole jar. -->
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>shared</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
 
     <!-- bundles/: src/main/assembly/gregor.xml says at which start level -->
     <dependency>

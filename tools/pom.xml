@@ -11,7 +11,7 @@
   <description>The commands that never run in a node: gregor check, format, demo and shell. A plain jar.</description>
 
   <dependencies>
-    <!-- bin/gregor takes these from lib/ and bundles/, for all commands but shell. -->
+    <!-- bin/gregor takes these from lib/, bundles/ and tools/, for all commands but shell. -->
     <dependency>
       <groupId>io.gregor</groupId>
       <artifactId>engine</artifactId>
@@ -23,6 +23,12 @@
     <dependency>
       <groupId>io.gregor</groupId>
       <artifactId>internal-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>shared</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>

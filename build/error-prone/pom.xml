@@ -75,6 +75,7 @@
               <includes>
                 <include>bundles/*/src/main/java/**/*.java</include>
                 <include>launcher/src/main/java/**/*.java</include>
+                <include>tools/src/main/java/**/*.java</include>
                 <include>build/test*/src/main/java/**/*.java</include>
               </includes>
               <createMissingPackageInfoClass>false</createMissingPackageInfoClass>

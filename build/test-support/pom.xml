@@ -37,6 +37,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The client of the node's shell. -->
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>tools</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.felix</groupId>
       <artifactId>org.apache.felix.framework</artifactId>

@@ -92,6 +92,7 @@
       <useProjectArtifact>false</useProjectArtifact>
       <includes>
         <include>io.gregor:tools</include>
+        <include>io.gregor:shared</include>
       </includes>
     </dependencySet>
     <!-- Only on the class path of gregor shell on a terminal. -->

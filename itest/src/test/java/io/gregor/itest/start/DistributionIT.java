@@ -33,7 +33,13 @@ class DistributionIT {
         assertThat(new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
                 .map(entry ->
                         Path.of(name).relativize(Path.of(entry).normalize()).toString())
-                .contains("README.md", "docs/operate/run.md", "LICENSE", "NOTICE", "licenses/kafka-clients/NOTICE");
+                .contains(
+                        "README.md",
+                        "tools/completion.bash",
+                        "docs/operate/run.md",
+                        "LICENSE",
+                        "NOTICE",
+                        "licenses/kafka-clients/NOTICE");
     }
 
     @Test
@@ -69,12 +75,13 @@ class DistributionIT {
         assertThat(listed).filteredOn(jar -> !jar.startsWith("example-")).containsExactlyInAnyOrderElementsOf(jars());
     }
 
-    /** The jars that a node runs with, including those that bundles repack. */
+    /** The jars that a node and the tools run with, including those that bundles repack. */
     private static List<String> jars() throws IOException {
         List<String> jars = new ArrayList<>();
         for (Path folder : List.of(
                 DISTRIBUTION.resolve("lib"),
                 DISTRIBUTION.resolve("bundles"),
+                DISTRIBUTION.resolve("tools"),
                 ENGINE_LIBRARIES,
                 PROMETHEUS_LIBRARIES,
                 PLUGINS_LIBRARIES,
