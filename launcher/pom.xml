@@ -45,19 +45,18 @@
       <scope>compile</scope>
     </dependency>
 
-    <!-- lib/shell/: for gregor shell on a terminal -->
+    <!-- tools/: not on the class path of a node. Only EmbeddedNode, which runs in a test's JVM, uses it. -->
     <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-reader</artifactId>
-      <version>${jline.version}</version>
-      <optional>true</optional>
+      <groupId>io.gregor</groupId>
+      <artifactId>tools</artifactId>
+      <version>${project.version}</version>
     </dependency>
+    <!-- A bundle has only the packages of shared that it uses, so the tools get the whole jar. -->
     <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal-jni</artifactId>
-      <version>${jline.version}</version>
+      <groupId>io.gregor</groupId>
+      <artifactId>shared</artifactId>
+      <version>${project.version}</version>
       <scope>runtime</scope>
-      <optional>true</optional>
     </dependency>
 
     <!-- bundles/: src/main/assembly/gregor.xml says at which start level -->
@@ -389,6 +388,9 @@
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/gregor/lib</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/gregor/tools</directory>
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/gregor/docs</directory>

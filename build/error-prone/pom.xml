@@ -77,6 +77,7 @@
                 <include>shared/src/main/java/**/*.java</include>
                 <include>tools/src/main/java/**/*.java</include>
                 <include>launcher/src/main/java/**/*.java</include>
+                <include>tools/src/main/java/**/*.java</include>
                 <include>build/test*/src/main/java/**/*.java</include>
               </includes>
               <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
