@@ -35,7 +35,7 @@ public final class GregorProcess implements AutoCloseable {
     public static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
     /** A killed broker can register again only after its session expires, which takes 9 seconds by default. */
-    public static final String SHORT_SESSION = "broker.session.timeout.ms=6000";
+    public static final String SHORT_SESSION = "broker.session.timeout.ms=3000";
 
     /** The heartbeat interval for {@link #SHORT_SESSION}. */
     public static final String SHORT_HEARTBEAT = "broker.heartbeat.interval.ms=500";
@@ -54,9 +54,6 @@ public final class GregorProcess implements AutoCloseable {
             "offsets.topic.num.partitions=3",
             "transaction.state.log.num.partitions=3",
             "share.coordinator.state.topic.num.partitions=3");
-
-    /** The controller logs an ERROR for an event of over 2 s, which a machine that is busy with other tests can cause. */
-    private static final String PATIENT_CONTROLLER = "controller.performance.always.log.threshold.ms=60000";
 
     /** The number of this test JVM among those that run in parallel, from 1. */
     private static final int FORK = Integer.parseInt(System.getProperty("gregor.it.fork", "1"));
@@ -119,7 +116,6 @@ public final class GregorProcess implements AutoCloseable {
     /** The same node without a process; {@link #launchFrom} starts one. */
     public static GregorProcess prepare(String config, Path home, int port, int controllerPort, String... overrides) {
         List<String> all = new ArrayList<>(SMALL_INTERNAL_TOPICS);
-        all.add(PATIENT_CONTROLLER);
         all.add("group.initial.rebalance.delay.ms=0");
         all.add("controller.quorum.voters=1@127.0.0.1:" + controllerPort);
         all.add("listeners="

@@ -20,7 +20,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 
 /** A plain socket connection that sends frames or arbitrary bytes, and reads frames. Owned by the test thread. */
 public final class RawClient implements Closeable {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String CLIENT_ID = "itest";
     private static final String HERE = "127.0.0.1";
 
@@ -44,7 +44,7 @@ public final class RawClient implements Closeable {
         }
     }
 
-    /** A connection to 127.0.0.1; reads fail after 30 seconds. */
+    /** A connection to 127.0.0.1; reads fail after 10 seconds. */
     public static RawClient connect(int port) throws IOException {
         return new RawClient(HERE, HERE, port, LIMIT);
     }
@@ -54,9 +54,9 @@ public final class RawClient implements Closeable {
         return new RawClient(from, host, port, LIMIT);
     }
 
-    /** Whether an ApiVersions request gets a response within ten seconds. */
+    /** Whether an ApiVersions request gets a response within two seconds. */
     public static boolean responds(int port) {
-        try (RawClient client = new RawClient(HERE, HERE, port, Duration.ofSeconds(10))) {
+        try (RawClient client = new RawClient(HERE, HERE, port, Duration.ofSeconds(2))) {
             client.send(new ApiVersionsRequest.Builder().build((short) 3), 0);
             client.readFrame();
             return true;

@@ -51,7 +51,7 @@ final class ChangingNode implements AutoCloseable {
     private static final String NETWORK_THREAD = "data-plane-kafka-network-thread-";
 
     /** Within this time, threads and MBeans must match a new configuration. */
-    static final Duration SOON = Duration.ofSeconds(30);
+    static final Duration SOON = Duration.ofSeconds(5);
 
     private final GregorProcess process;
     private Admin admin;

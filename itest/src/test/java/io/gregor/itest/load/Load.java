@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Load implements AutoCloseable {
     /** A request without a response within this time has failed. */
-    public static final Duration LIMIT = Duration.ofSeconds(60);
+    public static final Duration LIMIT = Duration.ofSeconds(20);
 
     /** The number of requests that a connection has in flight. */
     public static final int DEPTH = 5;

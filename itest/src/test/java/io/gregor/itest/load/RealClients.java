@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -41,9 +40,7 @@ public final class RealClients implements AutoCloseable {
     private volatile int written;
     private volatile int read;
 
-    private RealClients(Map<String, Object> settings) {
-        Map<String, Object> config = new HashMap<>(settings);
-        config.put("socket.connection.setup.timeout.ms", 30_000); // includes a handshake, behind those of a load
+    private RealClients(Map<String, Object> config) {
         producer = new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer());
         consumer = new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer());
         consumer.assign(List.of(NUMBERS));
