@@ -25,6 +25,11 @@
       <artifactId>testing</artifactId>
       <scope>compile</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Starts the node. The bundles that it packs come with the distribution in this jar, not by the class path. -->
     <dependency>
       <groupId>io.gregor</groupId>

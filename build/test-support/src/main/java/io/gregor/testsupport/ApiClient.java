@@ -1,7 +1,6 @@
 package io.gregor.testsupport;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -34,23 +33,11 @@ public final class ApiClient implements AutoCloseable {
 
     private static final short RESPONSE_HEADER = 1;
 
-    private final Socket socket = new Socket();
-    private final DataInputStream in;
-    private final DataOutputStream out;
+    private final RawClient client;
     private int correlationId;
 
-    private ApiClient(int port, Duration limit) throws IOException {
-        try {
-            int limitMs = Math.toIntExact(limit.toMillis());
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(limitMs);
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), limitMs);
-            in = new DataInputStream(socket.getInputStream());
-            out = new DataOutputStream(socket.getOutputStream());
-        } catch (IOException fault) {
-            socket.close();
-            throw fault;
-        }
+    private ApiClient(RawClient client) {
+        this.client = client;
     }
 
     /**
@@ -61,7 +48,8 @@ public final class ApiClient implements AutoCloseable {
      */
     public static ApiClient connect(int port, Duration limit) {
         try {
-            return new ApiClient(port, limit);
+            InetSocketAddress node = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+            return new ApiClient(RawClient.connect(new Socket(), node, limit, limit));
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
@@ -82,8 +70,10 @@ public final class ApiClient implements AutoCloseable {
                 .setClientId(CLIENT_ID)
                 .setCorrelationId(++correlationId);
         try {
-            send(MessageUtil.toByteBufferAccessor(header, REQUEST_HEADER).buffer(), body.duplicate());
-            ByteBuffer response = receive();
+            ByteBuffer headerBytes =
+                    MessageUtil.toByteBufferAccessor(header, REQUEST_HEADER).buffer();
+            client.sendBytes(RawClient.frame(headerBytes, body).array());
+            ByteBuffer response = client.readFrame();
             int receivedId = new ResponseHeaderData(new ByteBufferAccessor(response), RESPONSE_HEADER).correlationId();
             if (receivedId != correlationId) {
                 throw new IOException("response to another request: correlationId=" + receivedId);
@@ -102,8 +92,8 @@ public final class ApiClient implements AutoCloseable {
     public AbstractResponse call(AbstractRequest request) {
         RequestHeader header = new RequestHeader(request.apiKey(), request.version(), CLIENT_ID, ++correlationId);
         try {
-            send(request.serializeWithHeader(header));
-            return AbstractResponse.parseResponse(receive(), header);
+            client.send(header, request);
+            return AbstractResponse.parseResponse(client.readFrame(), header);
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
@@ -116,29 +106,10 @@ public final class ApiClient implements AutoCloseable {
         return Optional.ofNullable(served.data().apiKeys().find((short) apiKey));
     }
 
-    private void send(ByteBuffer... parts) throws IOException {
-        int size = 0;
-        for (ByteBuffer part : parts) {
-            size += part.remaining();
-        }
-        ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + size).putInt(size);
-        for (ByteBuffer part : parts) {
-            frame.put(part);
-        }
-        out.write(frame.array());
-        out.flush();
-    }
-
-    private ByteBuffer receive() throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        return ByteBuffer.wrap(frame);
-    }
-
     @Override
     public void close() {
         try {
-            socket.close();
+            client.close();
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }

@@ -1,6 +1,7 @@
 package io.gregor.testsupport;
 
 import io.gregor.launcher.EmbeddedNode;
+import io.gregor.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.List;
  * @param port the port of the client listener
  */
 record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port) implements AutoCloseable {
+    private static final FreePorts PORTS = new FreePorts(15_000, 15_000);
 
     /** Starts a node. Its listeners may not take requests yet. */
     static RunningNode start(GregorNodeBuilder settings) {
@@ -34,13 +36,13 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port) 
             for (PluginJar plugin : settings.plugins()) {
                 plugin.copyTo(deploy);
             }
-            int port = FreePorts.unlike(0);
+            int port = PORTS.next();
             Path distribution = Distribution.unpacked();
             EmbeddedNode node = EmbeddedNode.start(
                     distribution,
                     home,
                     distribution.resolve("config/server.properties"),
-                    overrides(settings, port, FreePorts.unlike(port)));
+                    overrides(settings, port, PORTS.next()));
             return new RunningNode(node, home, isTemporary, port);
         } catch (RuntimeException | IOException fault) {
             if (isTemporary) {

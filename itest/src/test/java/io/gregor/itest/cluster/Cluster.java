@@ -1,6 +1,5 @@
 package io.gregor.itest.cluster;
 
-import static io.gregor.itest.cluster.Waits.get;
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +7,9 @@ import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.NodeJmx;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.ShellSocket;
+import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ public final class Cluster implements AutoCloseable {
     private static final class Member {
         final NodeSpec spec;
         final ClusterNode node;
-        Process process;
+        NodeProcess process;
         boolean isPaused;
 
         Member(NodeSpec spec, ClusterNode node) {
@@ -157,10 +157,7 @@ public final class Cluster implements AutoCloseable {
             members.get(id).process = members.get(id).node.launch();
         }
         for (int id : ids) {
-            soon().alias("node " + id + " responds")
-                    .atMost(GregorProcess.READY_LIMIT.multipliedBy(ids.length))
-                    .failFast("node " + id + " ended; see " + spec(id).home(), () -> !isAlive(id))
-                    .until(() -> RawClient.responds(spec(id).port()));
+            members.get(id).process.awaitResponse(spec(id).port(), GregorProcess.READY_LIMIT.multipliedBy(ids.length));
         }
         awaitUnfenced();
     }
@@ -174,20 +171,18 @@ public final class Cluster implements AutoCloseable {
 
     /** Sends SIGTERM, waits for the end and returns the exit status. */
     public int stop(int id) {
-        Process process = members.get(id).process;
-        process.destroy();
-        return get(process.onExit()).exitValue();
+        NodeProcess node = members.get(id).process;
+        node.terminate();
+        node.awaitEnd(Waits.LIMIT);
+        return node.process().exitValue();
     }
 
     /** Sends SIGKILL to all of these nodes and waits for their end. */
     public void kill(int... ids) {
         List<Member> killed =
                 IntStream.of(ids).filter(this::isAlive).mapToObj(members::get).toList();
-        killed.forEach(member -> member.process.destroyForcibly());
-        for (Member member : killed) {
-            get(member.process.onExit());
-            member.isPaused = false;
-        }
+        NodeProcess.killAll(killed.stream().map(member -> member.process).toList());
+        killed.forEach(member -> member.isPaused = false);
     }
 
     /** Sends SIGSTOP. A client that happens to ask a paused broker waits; see {@link #awaitFenced}. */
@@ -202,15 +197,8 @@ public final class Cluster implements AutoCloseable {
 
     private void setPaused(int id, boolean isPaused) {
         Member member = members.get(id);
-        String command = "kill -s " + (isPaused ? "STOP " : "CONT ") + member.process.pid();
-        try {
-            assertThat(get(new ProcessBuilder("sh", "-c", command).start().onExit())
-                            .exitValue())
-                    .as(command)
-                    .isZero();
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
+        assertThat(isAlive(id)).as("node %d is alive", id).isTrue();
+        member.process.signal(isPaused ? "STOP" : "CONT");
         member.isPaused = isPaused;
     }
 
@@ -261,7 +249,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     public boolean isAlive(int id) {
-        Process process = members.get(id).process;
+        NodeProcess process = members.get(id).process;
         return process != null && process.isAlive();
     }
 
@@ -293,7 +281,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Attaches to a node; the caller closes the result. */
     public NodeJmx jmx(int id) throws IOException {
-        return NodeJmx.attach(members.get(id).process.pid());
+        return NodeJmx.attach(members.get(id).process.process().pid());
     }
 
     /** Sends one request to a node, on a new connection. */

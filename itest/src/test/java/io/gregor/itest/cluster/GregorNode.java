@@ -1,9 +1,8 @@
 package io.gregor.itest.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,7 @@ public final class GregorNode implements ClusterNode {
     private final NodeSpec spec;
     private final String config;
     private final Supplier<Path> distribution;
-    private GregorProcess process;
+    private final GregorProcess process;
 
     public GregorNode(NodeSpec spec) {
         this(spec, () -> GregorProcess.DISTRIBUTION);
@@ -25,35 +24,31 @@ public final class GregorNode implements ClusterNode {
         this.spec = spec;
         this.distribution = distribution;
         this.config = spec.isController() ? "controller.properties" : "broker.properties";
+        process = GregorProcess.prepare(
+                config, spec.home(), spec.port(), spec.port(), spec.settings().toArray(String[]::new));
     }
 
     @Override
     public void format() {
-        String file = distribution.get().resolve("config").resolve(config).toString();
-        List<String> arguments = new ArrayList<>(List.of(
-                "format", "-t", Cluster.ID, "-c", file, "--home", spec.home().toString()));
-        arguments.addAll(spec.formatOptions());
-        spec.settings().forEach(setting -> arguments.addAll(List.of("--override", setting)));
-        Finished formatted = GregorProcess.gregor(distribution.get(), spec.home(), arguments.toArray(String[]::new));
-        assertThat(formatted.status()).as(formatted.output()).isZero();
+        Path release = distribution.get();
+        List<String> options = new ArrayList<>(spec.formatOptions());
+        spec.settings().forEach(setting -> options.addAll(List.of("--override", setting)));
+        process.node()
+                .format(
+                        Program.gregor(release).shortLived(),
+                        release.resolve("config").resolve(config),
+                        Cluster.ID,
+                        options);
     }
 
     @Override
-    public Process launch() {
-        if (process == null) {
-            process = GregorProcess.prepare(
-                    config,
-                    spec.home(),
-                    spec.port(),
-                    spec.port(),
-                    spec.settings().toArray(String[]::new));
-        }
+    public NodeProcess launch() {
         process.launchFrom(distribution.get());
-        return process.process();
+        return process.node();
     }
 
     @Override
     public String logText() {
-        return process == null ? "" : process.logText();
+        return process.logText();
     }
 }

@@ -32,7 +32,7 @@ public interface Part extends AutoCloseable {
     /** Edits the node's properties file, before formatting and before each start. */
     default void settings(Node node, Map<String, String> settings) {}
 
-    /** Edits the variables of the node's process, before each start. */
+    /** Adds variables for the node's process, before each start. */
     default void environment(Node node, Map<String, String> environment) {}
 
     /** Called when the cluster serves, before the workload starts. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.NodeSpec;
@@ -44,7 +45,6 @@ import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Pauses a broker until the controller has deleted the log that it needs, so that it gets all changes in one snapshot.
  * Kafka's Raft client deletes old log only once a minute. Owned by the test thread.
  */
-@EnabledIfSystemProperty(named = "gregor.it.snapshot", matches = "true")
+@LongRun(property = "gregor.it.snapshot")
 class BrokerLoadsSnapshotIT {
     private static final int PAUSED = 1;
     private static final int OTHER = 2;

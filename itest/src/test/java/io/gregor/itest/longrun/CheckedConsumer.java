@@ -1,26 +1,28 @@
 package io.gregor.itest.longrun;
 
+import io.gregor.testkit.history.Sighting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * Owned by its client thread; any thread may call {@link #hasReached} and {@link #assertComplete}. Reads all partitions
- * from the beginning and tells the history. It never resets its position, so a truncation below it fails the run.
+ * Owned by its client thread; any thread may call {@link #hasReached}. Reads all partitions from the beginning and
+ * passes each record to a check. It never resets its position, so a truncation below it fails the run.
  */
 final class CheckedConsumer {
     private final CheckedLoad load;
-    private final History.Reader reader;
+    private final Consumer<Sighting> check;
     private final Map<String, Object> settings;
     private final Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
 
-    CheckedConsumer(String name, CheckedLoad load, IsolationLevel isolation) {
+    CheckedConsumer(String name, CheckedLoad load, IsolationLevel isolation, Consumer<Sighting> check) {
         this.load = load;
-        reader = load.history().reader(isolation);
+        this.check = check;
         settings = load.settings(name);
         settings.putAll(Map.of("group.id", name, "isolation.level", isolation.toString(), "auto.offset.reset", "none"));
     }
@@ -32,8 +34,10 @@ final class CheckedConsumer {
             CheckedLoad.PARTITIONS.forEach(partition -> consumer.seek(partition, 0));
             while (!load.isClosed()) {
                 var records = consumer.poll(Duration.ofMillis(500));
-                records.forEach(
-                        record -> reader.read(RecordId.parse(record.value()), record.partition(), record.offset()));
+                records.forEach(record -> check.accept(new Sighting(
+                        CheckedLoad.PARTITIONS.get(record.partition()),
+                        record.offset(),
+                        Integer.parseInt(record.value()))));
                 records.nextOffsets().forEach((partition, next) -> positions.put(partition, next.offset()));
             }
         }
@@ -42,9 +46,5 @@ final class CheckedConsumer {
     boolean hasReached(Map<TopicPartition, Long> offsets) {
         return CheckedLoad.PARTITIONS.stream()
                 .allMatch(partition -> positions.getOrDefault(partition, 0L) >= offsets.get(partition));
-    }
-
-    void assertComplete() {
-        reader.assertComplete();
     }
 }

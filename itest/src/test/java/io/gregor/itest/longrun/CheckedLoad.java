@@ -1,6 +1,12 @@
 package io.gregor.itest.longrun;
 
 import io.gregor.itest.Background;
+import io.gregor.testkit.history.Columns;
+import io.gregor.testkit.history.Findings;
+import io.gregor.testkit.history.History;
+import io.gregor.testkit.history.Sighting;
+import io.gregor.testkit.history.Verdict;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +38,8 @@ final class CheckedLoad implements AutoCloseable {
     private static final int IMPATIENT_MS = 2_000;
 
     private final String bootstrap;
-    private final History history = new History();
+    private final Columns columns;
+    private final History history;
     private final Pace pace = new Pace();
     private final Map<String, CheckedProducer> producers = new LinkedHashMap<>();
     private final Map<String, CheckedConsumer> consumers = new LinkedHashMap<>();
@@ -41,15 +48,21 @@ final class CheckedLoad implements AutoCloseable {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private volatile boolean isClosed;
 
-    CheckedLoad(String bootstrap) {
+    CheckedLoad(String bootstrap, Path directory) {
         this.bootstrap = bootstrap;
+        columns = new Columns(directory.resolve("history"));
+        Findings findings = new Findings((check, evidence) -> fail(new AssertionError(check + ": " + evidence)));
+        history = new History(columns, findings, System::currentTimeMillis);
     }
 
     void start(Random random) {
         startProducer("idempotent", random, CheckedProducer::writeRecords);
         startProducer("transactional", random, CheckedProducer::writeTransactions);
         startProducer("impatient", random, producer -> producer.writeTransactions(IMPATIENT_MS));
-        startConsumers("live");
+        for (IsolationLevel isolation : IsolationLevel.values()) {
+            String name = "live-" + isolation;
+            startConsumer(name, isolation, history.reader(name, name, isolation)::read);
+        }
     }
 
     private void startProducer(String name, Random random, Consumer<CheckedProducer> work) {
@@ -58,13 +71,10 @@ final class CheckedLoad implements AutoCloseable {
         producerThreads.add(watch(Background.run(() -> work.accept(producer))));
     }
 
-    private void startConsumers(String prefix) {
-        for (IsolationLevel isolation : IsolationLevel.values()) {
-            String name = prefix + "-" + isolation;
-            CheckedConsumer consumer = new CheckedConsumer(name, this, isolation);
-            consumers.put(name, consumer);
-            watch(Background.run(consumer::read));
-        }
+    private void startConsumer(String name, IsolationLevel isolation, Consumer<Sighting> check) {
+        CheckedConsumer consumer = new CheckedConsumer(name, this, isolation, check);
+        consumers.put(name, consumer);
+        watch(Background.run(consumer::read));
     }
 
     /** Writes at full speed for a while, and runs the kill when records are in flight. Returns how many were. */
@@ -107,14 +117,18 @@ final class CheckedLoad implements AutoCloseable {
 
     /** Reads everything again with new consumers, and checks that neither they nor the old ones miss a record. */
     void assertComplete(Map<TopicPartition, Long> highWatermarks) {
-        startConsumers("final");
+        Verdict verdict = new Verdict(history);
+        PARTITIONS.forEach(verdict::seal);
+        startConsumer("last-stored", IsolationLevel.READ_UNCOMMITTED, verdict::stored);
+        startConsumer("last-visible", IsolationLevel.READ_COMMITTED, verdict::visible);
         awaitConsumers(highWatermarks);
-        consumers.values().forEach(CheckedConsumer::assertComplete);
+        verdict.conclude();
+        PARTITIONS.forEach(verdict::checkDelivered);
         assertNoFailure();
     }
 
     String summary() {
-        return history.summary() + " transactionErrors=" + transactionErrors;
+        return history.counts() + " transactionErrors=" + transactionErrors;
     }
 
     private ConditionFactory until(String event) {
@@ -155,7 +169,7 @@ final class CheckedLoad implements AutoCloseable {
         });
     }
 
-    void fail(Throwable error) {
+    private void fail(Throwable error) {
         failure.complete(error);
     }
 
@@ -176,5 +190,6 @@ final class CheckedLoad implements AutoCloseable {
     public void close() {
         isClosed = true;
         pace.stop();
+        columns.close();
     }
 }

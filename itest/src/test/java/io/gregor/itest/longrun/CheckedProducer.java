@@ -1,6 +1,7 @@
 package io.gregor.itest.longrun;
 
-import io.gregor.itest.longrun.History.State;
+import io.gregor.testkit.history.Sighting;
+import io.gregor.testkit.history.Writer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -10,10 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Owned by its client thread; any thread may read the counters. Writes with acks=all and tells the history. */
+/**
+ * Owned by its client thread; any thread may read the counters. Writes with acks=all and tells the history. All its
+ * instances are one {@link Writer} that never reports a failure, so no duplicate and no other order is excused.
+ */
 final class CheckedProducer {
     private static final int NO_TIMEOUT_MS = 900_000;
 
@@ -23,12 +28,13 @@ final class CheckedProducer {
     private final Map<String, Object> settings;
     private final AtomicLong commits = new AtomicLong();
     private final AtomicInteger inFlight = new AtomicInteger();
-    private int writes;
+    private final Writer writer;
 
     CheckedProducer(String name, CheckedLoad load, long seed) {
         this.name = name;
         this.load = load;
         random = new Random(seed);
+        writer = load.history().writer(name);
         settings = load.settings(name);
         settings.putAll(Map.of(
                 "acks",
@@ -56,8 +62,7 @@ final class CheckedProducer {
     void writeRecords() {
         try (var producer = open()) {
             while (load.pace().awaitTurn(200)) {
-                Write write = begin(1, State.UNKNOWN);
-                load.watch(send(producer, new RecordId(write, 0)).thenRun(() -> committed(write)));
+                load.watch(send(producer).thenRun(commits::incrementAndGet));
             }
         }
     }
@@ -97,50 +102,36 @@ final class CheckedProducer {
     }
 
     private void writeTransaction(KafkaProducer<String, String> producer) {
-        Write write = begin(2 + random.nextInt(4), State.OPEN);
+        writer.beginTransaction();
         producer.beginTransaction();
-        for (int index = 0; index < write.records(); index++) {
-            send(producer, new RecordId(write, index));
+        for (int left = 2 + random.nextInt(4); left > 0; left--) {
+            send(producer);
         }
         if (random.nextInt(3) == 0) {
             // Otherwise the client drops the records that it has not sent yet.
             producer.flush();
-            load.history().set(write, State.ABORTED);
             producer.abortTransaction();
         } else {
-            load.history().set(write, State.UNKNOWN);
-            producer.commitTransaction();
-            committed(write);
+            writer.commitTransaction(producer::commitTransaction);
+            commits.incrementAndGet();
         }
     }
 
-    private Write begin(int records, State state) {
-        Write write = new Write(name, writes++, records);
-        load.history().set(write, state);
-        return write;
-    }
-
-    private void committed(Write write) {
-        load.history().set(write, State.COMMITTED);
-        commits.incrementAndGet();
-    }
-
-    private CompletableFuture<Void> send(KafkaProducer<String, String> producer, RecordId id) {
+    private CompletableFuture<Void> send(KafkaProducer<String, String> producer) {
         CompletableFuture<Void> outcome = new CompletableFuture<>();
-        int partition = random.nextInt(CheckedLoad.PARTITIONS.size());
-        producer.send(new ProducerRecord<>(CheckedLoad.TOPIC, partition, null, id.value()), (metadata, error) -> {
-            inFlight.decrementAndGet();
-            if (error != null) {
-                outcome.completeExceptionally(error);
-                return;
-            }
-            try {
-                load.history().acknowledged(id, partition, metadata.offset());
-                outcome.complete(null);
-            } catch (AssertionError violation) {
-                load.fail(violation);
-            }
-        });
+        TopicPartition partition = CheckedLoad.PARTITIONS.get(random.nextInt(CheckedLoad.PARTITIONS.size()));
+        int record = writer.send(partition, 0);
+        producer.send(
+                new ProducerRecord<>(CheckedLoad.TOPIC, partition.partition(), null, String.valueOf(record)),
+                (metadata, error) -> {
+                    inFlight.decrementAndGet();
+                    if (error == null) {
+                        writer.acknowledged(new Sighting(partition, metadata.offset(), record));
+                        outcome.complete(null);
+                    } else {
+                        outcome.completeExceptionally(error);
+                    }
+                });
         inFlight.incrementAndGet();
         return outcome;
     }

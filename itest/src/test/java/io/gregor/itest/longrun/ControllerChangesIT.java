@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.ClusterNode;
 import io.gregor.itest.cluster.GregorNode;
@@ -27,7 +28,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and port of all, under {@link DefaultClients}. Then nodes start again with their old files. Runs only with
  * {@code -Dgregor.it.controllers=true}.
  */
-@EnabledIfSystemProperty(named = "gregor.it.controllers", matches = "true")
+@LongRun(property = "gregor.it.controllers")
 class ControllerChangesIT {
     private static final List<Integer> FIRST_VOTERS = List.of(100, 101, 102);
     private static final int NEWCOMER = 103;

@@ -1,16 +1,15 @@
 package io.gregor.itest.longrun;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.ClusterNode;
 import io.gregor.itest.cluster.NodeSpec;
-import java.io.File;
+import io.gregor.testkit.Commands;
+import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,33 +17,16 @@ import java.util.List;
  * lists the classes that it loads, and later ones start from an archive of them.
  */
 public final class KafkaNode implements ClusterNode {
-    private static final String LOG = "-Dorg.apache.logging.log4j.simplelog.";
-
-    /** The command and its options, without a class path. */
-    public static final List<String> JVM = List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xms256m",
-            "-Xmx512m",
-            "-XX:MetaspaceSize=128m",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-Xlog:disable",
-            "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
-            LOG + "level=INFO",
-            LOG + "showdatetime=true");
-
     private final NodeSpec spec;
-    private final Path libs;
+    private final Program program;
     private final Path config;
-    private final Path log;
+    private final NodeProcess node;
 
     public KafkaNode(NodeSpec spec, Path libs) {
         this.spec = spec;
-        this.libs = libs;
+        program = Program.kafka(libs).shortLived();
         config = spec.home().resolve("server.properties");
-        log = spec.home().resolve("console.log");
+        node = NodeProcess.in(spec.home());
     }
 
     @Override
@@ -54,55 +36,30 @@ public final class KafkaNode implements ClusterNode {
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
-        List<String> arguments = new ArrayList<>(
-                List.of("kafka.tools.StorageTool", "format", "-t", Cluster.ID, "-c", config.toString()));
-        arguments.addAll(spec.formatOptions());
-        run(arguments.toArray(String[]::new));
+        node.format(program, config, Cluster.ID, spec.formatOptions());
     }
 
     @Override
-    public Process launch() {
+    public NodeProcess launch() {
+        node.start(program.withJvmOptions(List.of(classArchiveOption())), config, List.of());
+        return node;
+    }
+
+    private String classArchiveOption() {
         Path classes = spec.home().resolve("classes.txt");
         if (!Files.exists(classes)) {
-            return java("-XX:DumpLoadedClassList=" + classes, "kafka.Kafka", config.toString());
+            return "-XX:DumpLoadedClassList=" + classes;
         }
         Path archive = spec.home().resolveSibling(spec.isController() ? "controller.jsa" : "broker.jsa");
+        String option = "-XX:SharedArchiveFile=" + archive;
         if (!Files.exists(archive)) {
-            run("-Xshare:dump", "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + archive);
+            Commands.run(program.command(List.of("-Xshare:dump", "-XX:SharedClassListFile=" + classes, option)));
         }
-        return java("-XX:SharedArchiveFile=" + archive, "kafka.Kafka", config.toString());
+        return option;
     }
 
     @Override
     public String logText() {
-        try {
-            return Files.readString(log);
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
-    }
-
-    private void run(String... arguments) {
-        Process process = java(arguments);
-        Patience.until(arguments[0] + " ends").until(() -> !process.isAlive());
-        assertThat(process.exitValue())
-                .as("exit status of %s; see %s", arguments[0], log)
-                .isZero();
-    }
-
-    private Process java(String... arguments) {
-        List<String> command = new ArrayList<>(JVM);
-        command.addAll(List.of("-cp", libs + File.separator + "*"));
-        command.addAll(List.of(arguments));
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-            return process;
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
+        return node.consoleText();
     }
 }

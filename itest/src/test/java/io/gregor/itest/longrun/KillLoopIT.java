@@ -1,8 +1,10 @@
 package io.gregor.itest.longrun;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.testkit.replica.ReplicaComparison;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,7 +17,6 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Owned by the test thread. Kills one of a controller and three brokers in each round, under a {@link CheckedLoad}. Runs
  * only with a number of rounds, such as {@code -Dgregor.it.kill.rounds=200}.
  */
-@EnabledIfSystemProperty(named = KillLoopIT.ROUNDS, matches = ".*")
+@LongRun(property = KillLoopIT.ROUNDS, inGroup = "200")
 class KillLoopIT {
     static final String ROUNDS = "gregor.it.kill.rounds";
 
@@ -56,7 +57,7 @@ class KillLoopIT {
                             CheckedLoad.PARTITIONS.size(),
                             "min.insync.replicas=2",
                             "segment.bytes=1048576");
-            try (CheckedLoad load = new CheckedLoad(cluster.bootstrap())) {
+            try (CheckedLoad load = new CheckedLoad(cluster.bootstrap(), directory)) {
                 run(cluster, load);
             }
         } catch (RuntimeException | AssertionError failure) {
@@ -72,7 +73,7 @@ class KillLoopIT {
         for (int round = 1; round <= options.repetitions(); round++) {
             long startNs = System.nanoTime();
             String kill = killAndRestart(cluster, load, round % 3 == 1);
-            int batches = awaitRecovery(cluster, load, replicas);
+            long batches = awaitRecovery(cluster, load, replicas);
             System.out.printf(
                     Locale.ROOT,
                     "round %d/%d: %s sameBatches=%d commits=%s seconds=%.1f%n",
@@ -86,7 +87,7 @@ class KillLoopIT {
         load.stopProducers();
         Map<TopicPartition, Long> highWatermarks = highWatermarks(cluster);
         load.assertComplete(highWatermarks);
-        int batches = replicas(cluster).assertSameUpTo(highWatermarks);
+        long batches = replicas(cluster).assertSameUpTo(highWatermarks);
         long truncations = Cluster.BROKERS.stream()
                 .flatMap(id -> TRUNCATION.matcher(cluster.logText(id)).results())
                 .count();
@@ -110,7 +111,7 @@ class KillLoopIT {
     }
 
     /** Waits for full ISRs and the progress of each client. Returns how many new batches it compared. */
-    private static int awaitRecovery(Cluster cluster, CheckedLoad load, ReplicaComparison replicas) {
+    private static long awaitRecovery(Cluster cluster, CheckedLoad load, ReplicaComparison replicas) {
         load.awaitCommitsAfter(load.commits());
         cluster.topics().awaitFullIsr();
         Map<TopicPartition, Long> highWatermarks = highWatermarks(cluster);

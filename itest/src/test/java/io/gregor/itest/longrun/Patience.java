@@ -7,7 +7,7 @@ import org.awaitility.core.ConditionFactory;
 
 /** Immutable. The deadline of every wait in a long run. It is meant to find a hang, even on a saturated machine. */
 public final class Patience {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    public static final Duration LIMIT = Duration.ofMinutes(5);
 
     private Patience() {}
 

@@ -1,5 +1,6 @@
 package io.gregor.itest.longrun;
 
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Owned by the test thread. Restarts three nodes, each both broker and controller, one after the other under
  * {@link DefaultClients}. Runs only with a number of passes, such as {@code -Dgregor.it.roll.passes=3}.
  */
-@EnabledIfSystemProperty(named = RollingRestartIT.PASSES, matches = ".*")
+@LongRun(property = RollingRestartIT.PASSES, inGroup = "1")
 class RollingRestartIT {
     static final String PASSES = "gregor.it.roll.passes";
 

@@ -1,6 +1,7 @@
 package io.gregor.itest.longrun;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.ClusterNode;
 import io.gregor.itest.cluster.GregorNode;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * them back, under {@link DefaultClients}. Runs only with that release's distribution, such as
  * {@code -Dgregor.it.update.from=/opt/gregor-previous}.
  */
-@EnabledIfSystemProperty(named = RollingUpdateIT.FROM, matches = ".*")
+@LongRun(property = RollingUpdateIT.FROM, inGroup = "")
 class RollingUpdateIT {
     static final String FROM = "gregor.it.update.from";
 

@@ -3,6 +3,7 @@ package io.gregor.itest.longrun;
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.NodeSpec;
@@ -16,12 +17,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rollouts that go wrong, on three combined nodes under default clients. Runs only on request. */
-@EnabledIfSystemProperty(named = "gregor.it.rollout.faults", matches = "true")
+@LongRun(property = "gregor.it.rollout.faults")
 class RolloutFaultsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;

@@ -1,7 +1,7 @@
 package io.gregor.itest.soak;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,7 +17,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * only with a duration, such as {@code -Dgregor.it.soak.seconds=1800}, and prints a line per minute. Short runs prove
  * nothing.
  */
-@EnabledIfSystemProperty(named = SoakIT.SECONDS, matches = "\\d+")
+@LongRun(property = SoakIT.SECONDS, inGroup = "1800")
 class SoakIT {
     static final String SECONDS = "gregor.it.soak.seconds";
 

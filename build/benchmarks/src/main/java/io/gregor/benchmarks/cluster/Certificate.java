@@ -1,6 +1,6 @@
 package io.gregor.benchmarks.cluster;
 
-import java.io.IOException;
+import io.gregor.testkit.Commands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,13 +16,13 @@ public record Certificate(Options options) {
         return options.path("--dir").resolve("keystore.p12");
     }
 
-    void createIfMissing() throws IOException, InterruptedException {
+    void createIfMissing() {
         if (!Files.exists(file())) {
-            List<String> command = new ArrayList<>(List.of(Target.jdkTool("keytool"), "-genkeypair"));
+            List<String> command = new ArrayList<>(List.of(Commands.jdkTool("keytool"), "-genkeypair"));
             Collections.addAll(command, "-keyalg", "RSA", "-keysize", "2048", "-validity", "3650");
             Collections.addAll(command, "-dname", "CN=benchmark", "-ext", "san=ip:" + Node.HOST);
             Collections.addAll(command, "-keystore", file().toString(), "-storepass", PASSWORD);
-            Steps.execute(command);
+            Commands.run(command);
         }
     }
 

@@ -49,7 +49,7 @@ public record Cluster(Target target, Shape shape, Options options) {
 
     public List<Long> runningPids() {
         return nodes().stream()
-                .flatMap(node -> node.process().stream())
+                .flatMap(node -> node.process().running().stream())
                 .map(ProcessHandle::pid)
                 .toList();
     }
@@ -62,7 +62,7 @@ public record Cluster(Target target, Shape shape, Options options) {
     }
 
     public void startOrAttach() throws Exception {
-        if (nodes().stream().allMatch(node -> node.process().isPresent())) {
+        if (nodes().stream().allMatch(node -> node.process().isAlive())) {
             Steps.progress(target + ": attaching to the running nodes");
         } else {
             Steps.progress(target + ": starting nodes=" + shape.ids.size() + " in " + options.path("--dir"));

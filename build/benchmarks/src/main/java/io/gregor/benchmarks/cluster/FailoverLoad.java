@@ -109,7 +109,7 @@ record FailoverLoad(Options options, Report report) {
 
     private static void restart(Cluster cluster) throws IOException {
         for (Node node : cluster.nodes()) {
-            if (node.process().isEmpty()) {
+            if (!node.process().isAlive()) {
                 node.start();
             }
         }

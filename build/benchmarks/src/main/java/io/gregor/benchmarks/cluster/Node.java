@@ -1,13 +1,12 @@
 package io.gregor.benchmarks.cluster;
 
+import io.gregor.testkit.FreePorts;
+import io.gregor.testkit.NodeProcess;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
@@ -65,7 +64,7 @@ public record Node(Target target, Shape shape, int id, Options options) {
 
     /** Makes sure that the ports are free or this node's, because the loads delete the topics that they find. */
     void checkPorts() throws IOException {
-        if (process().isPresent()) {
+        if (process().isAlive()) {
             if (!Files.readString(config()).equals(settings())) {
                 throw new IllegalArgumentException(
                         "node=" + home() + " runs with other settings; pass the same --port, or --stop");
@@ -73,71 +72,48 @@ public record Node(Target target, Shape shape, int id, Options options) {
             return;
         }
         for (int port : List.of(port(), controllerPort(), tlsPort())) {
-            try (ServerSocket socket = new ServerSocket()) {
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            } catch (IOException e) {
-                throw new IllegalArgumentException("port=" + port + " is in use; choose another --port", e);
+            if (!FreePorts.isFree(port)) {
+                throw new IllegalArgumentException("port=" + port + " is in use; choose another --port");
             }
         }
     }
 
-    void format() throws IOException, InterruptedException {
+    void format() throws IOException {
         Utils.delete(home().toFile());
         Files.createDirectories(home().resolve("logs"));
         Files.writeString(config(), settings());
         if (shape.hasTls()) {
             new Certificate(options).createIfMissing();
         }
-        target.format(options, home(), config());
+        target.format(options, process(), config());
     }
 
-    public void start() throws IOException {
+    public void start() {
         Command.checkNotExiting();
-        ProcessBuilder builder = new ProcessBuilder(target.startCommand(options, home(), config()))
-                .directory(home().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        home().resolve("logs/console.log").toFile()));
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Files.writeString(home().resolve("pid"), identity(builder.start().toHandle()));
+        process().start(target.program(options), config(), List.of());
     }
 
-    /** The start time tells a process from a later one with the same pid. */
-    private static String identity(ProcessHandle process) throws IOException {
-        return process.pid() + " " + ProcessStat.of(process.pid()).startTicks() + "\n";
-    }
-
-    Optional<ProcessHandle> process() {
-        try {
-            String identity = Files.readString(home().resolve("pid"));
-            Optional<ProcessHandle> process = ProcessHandle.of(Long.parseLong(identity.split(" ", -1)[0]));
-            return process.isPresent() && identity(process.get()).equals(identity) ? process : Optional.empty();
-        } catch (IOException gone) {
-            return Optional.empty();
-        }
+    NodeProcess process() {
+        return NodeProcess.detached(home());
     }
 
     /** The pid; throws if the node has ended. */
     public long pid() {
         return process()
-                .orElseThrow(() -> new IllegalStateException("a node has ended; see logs=" + home().resolve("logs")))
+                .running()
+                .orElseThrow(() -> new IllegalStateException("a node has ended; see console.log and logs in " + home()))
                 .pid();
     }
 
     /** Sends SIGKILL and waits for the end of the process. */
     public void kill() {
-        process().ifPresent(ProcessHandle::destroyForcibly);
-        awaitEnd();
+        process().kill();
     }
 
     /** Sends SIGTERM and waits for the end of the controlled shutdown. */
     public void shutDown() {
-        process().ifPresent(ProcessHandle::destroy);
-        awaitEnd();
-    }
-
-    private void awaitEnd() {
-        Steps.await("the end of node=" + home(), 20, () -> process().isEmpty());
+        process().terminate();
+        process().awaitEnd(Steps.LIMIT);
     }
 
     /** The directories of the topic's partitions, including those that wait for their deletion. */

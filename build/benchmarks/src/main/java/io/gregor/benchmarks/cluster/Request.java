@@ -1,5 +1,6 @@
 package io.gregor.benchmarks.cluster;
 
+import io.gregor.testkit.RawClient;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -93,11 +94,7 @@ public record Request(Node node, int version, ApiMessage body) {
     /** The bytes for the socket, with correlation id 0. */
     public ByteBuffer frame() {
         RequestHeader header = header(0);
-        ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), body, (short) version);
-        return ByteBuffer.allocate(Integer.BYTES + bytes.remaining())
-                .putInt(bytes.remaining())
-                .put(bytes)
-                .flip();
+        return RawClient.frame(RequestUtils.serialize(header.data(), header.headerVersion(), body, (short) version));
     }
 
     /** The same in a buffer that a channel writes without a copy. */

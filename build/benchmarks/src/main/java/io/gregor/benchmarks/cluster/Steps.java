@@ -1,7 +1,5 @@
 package io.gregor.benchmarks.cluster;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +18,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Orders, times and announces the steps of a run. Shared: any thread. */
 public final class Steps {
     private static final long START_NS = System.nanoTime();
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    static final Duration LIMIT = Duration.ofMinutes(3);
 
     interface Step<T> {
         void run(T subject) throws Exception;
@@ -99,15 +97,5 @@ public final class Steps {
         for (long leftNs = time.toNanos(); leftNs > 0; leftNs = endNs - System.nanoTime()) {
             LockSupport.parkNanos(leftNs);
         }
-    }
-
-    /** Runs a program to its end and returns its output. */
-    public static String execute(List<String> command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException("program=" + command.get(0) + " failed: " + output.strip());
-        }
-        return output;
     }
 }

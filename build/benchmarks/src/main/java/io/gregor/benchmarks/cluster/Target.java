@@ -1,15 +1,16 @@
 package io.gregor.benchmarks.cluster;
 
+import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A broker that is measured, and the commands that format and start one of its nodes. Immutable. */
+/** A broker that is measured, and the JVM that it runs in. Immutable. */
 public enum Target {
     GREGOR,
     /** Another build of Gregor. */
@@ -46,7 +47,7 @@ public enum Target {
             """;
 
     void checkInstalled(Options options) {
-        if (this != KAFKA && !Files.isExecutable(Path.of(gregor(options)))) {
+        if (this != KAFKA && !Files.isExecutable(installation(options).resolve("bin/gregor"))) {
             throw new IllegalArgumentException(
                     option() + "=" + installation(options) + " has no bin/gregor; build it with mvn install");
         }
@@ -56,42 +57,29 @@ public enum Target {
         }
     }
 
-    void format(Options options, Path home, Path config) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        if (this != KAFKA) {
-            Collections.addAll(command, gregor(options), "format", "--home", home.toString());
-        } else {
-            Files.writeString(home.resolve("log4j2.properties"), KAFKA_LOGGING);
-            Collections.addAll(
-                    command,
-                    jdkTool("java"),
-                    "-XX:TieredStopAtLevel=1",
-                    "-cp",
-                    kafkaJars(options),
-                    "kafka.tools.StorageTool",
-                    "format");
+    void format(Options options, NodeProcess node, Path config) throws IOException {
+        if (this == KAFKA) {
+            Files.writeString(node.home().resolve("log4j2.properties"), KAFKA_LOGGING);
         }
-        Collections.addAll(command, "-t", CLUSTER_ID, "-c", config.toString());
-        Steps.execute(command);
+        node.format(
+                this == KAFKA ? installed(options).shortLived() : installed(options), config, CLUSTER_ID, List.of());
     }
 
-    /** The command that becomes the node. It must run in the node's home. */
-    List<String> startCommand(Options options, Path home, Path config) {
+    /** It must run in the node's home. Gregor's script reads {@code KAFKA_OPTS} itself. */
+    Program program(Options options) {
         if (this != KAFKA) {
-            return List.of(gregor(options), "start", config.toString(), "--home", home.toString());
+            return installed(options);
         }
-        List<String> command = new ArrayList<>(List.of(jdkTool("java")));
-        command.addAll(KAFKA_FLAGS);
-        Pattern.compile("\\S+")
+        List<String> added = Pattern.compile("\\S+")
                 .matcher(System.getenv().getOrDefault("KAFKA_OPTS", ""))
                 .results()
-                .forEach(flag -> command.add(flag.group()));
-        Collections.addAll(command, "-cp", kafkaJars(options), "kafka.Kafka", config.toString());
-        return command;
+                .map(MatchResult::group)
+                .toList();
+        return installed(options).withJvmOptions(KAFKA_FLAGS).withJvmOptions(added);
     }
 
-    public static String jdkTool(String name) {
-        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    private Program installed(Options options) {
+        return this == KAFKA ? Program.kafka(installation(options)) : Program.gregor(installation(options));
     }
 
     /** The distribution, or the directory of Kafka's jars. */
@@ -113,14 +101,6 @@ public enum Target {
             case KAFKA -> 10;
             case BASELINE -> 20;
         };
-    }
-
-    private String gregor(Options options) {
-        return installation(options).resolve("bin/gregor").toString();
-    }
-
-    private static String kafkaJars(Options options) {
-        return options.path("--kafka-libs") + "/*";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gregor.benchmarks.cluster;
 
+import io.gregor.testkit.Commands;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ public final class ThreadProfile {
     private Map<String, Double> microsByKind(Cluster cluster) throws IOException, InterruptedException {
         Map<Long, String> kinds = new HashMap<>();
         for (long pid : cluster.runningPids()) {
-            kinds.putAll(kinds(Steps.execute(List.of(Target.jdkTool("jcmd"), Long.toString(pid), "Thread.print"))));
+            kinds.putAll(kinds(Commands.run(List.of(Commands.jdkTool("jcmd"), Long.toString(pid), "Thread.print"))));
         }
         List<Sample> own = samples.stream()
                 .filter(sample -> sample.cluster().equals(cluster))

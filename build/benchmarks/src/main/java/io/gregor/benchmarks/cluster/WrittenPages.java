@@ -1,5 +1,6 @@
 package io.gregor.benchmarks.cluster;
 
+import io.gregor.testkit.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class WrittenPages {
             for (Path segment : newest) {
                 long length = (Files.size(segment) / KEPT_BYTES - 1) * KEPT_BYTES;
                 if (length > 0) {
-                    Steps.execute(List.of(
+                    Commands.run(List.of(
                             "fallocate", "--punch-hole", "--length", Long.toString(length), segment.toString()));
                 }
             }

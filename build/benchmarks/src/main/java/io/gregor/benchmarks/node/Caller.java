@@ -3,22 +3,22 @@ package io.gregor.benchmarks.node;
 import io.gregor.benchmarks.cluster.Node;
 import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Steps;
-import java.io.DataInputStream;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/** A blocking connection to a node for single requests. It connects when it is needed. Owned by the main thread. */
+/** Sends single requests over a {@link RawClient}, which it opens when it is needed. Owned by the main thread. */
 final class Caller implements AutoCloseable {
-    private static final int TIMEOUT_MS = 180_000;
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final Node node;
-    private Socket socket = new Socket();
+    private RawClient client;
 
     Caller(Node node) {
         this.node = node;
@@ -29,14 +29,13 @@ final class Caller implements AutoCloseable {
     }
 
     void send(Request request) throws IOException {
-        if (!socket.isConnected()) {
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(TIMEOUT_MS);
+        if (client == null) {
+            Socket socket = new Socket();
             // Thousands of closed connections would hold their ports for a minute.
             socket.setSoLinger(true, 0);
-            socket.connect(node.address());
+            client = RawClient.connect(socket, node.address(), LIMIT, LIMIT);
         }
-        socket.getOutputStream().write(request.frame().array());
+        client.sendBytes(request.frame().array());
     }
 
     /** The response to a request that was sent; throws if it has an error. */
@@ -61,8 +60,7 @@ final class Caller implements AutoCloseable {
             send(request);
             response = read(request);
         } catch (IOException notYet) {
-            socket.close();
-            socket = new Socket();
+            close();
             node.pid();
             return Optional.empty();
         }
@@ -79,16 +77,14 @@ final class Caller implements AutoCloseable {
     }
 
     private AbstractResponse read(Request request) throws IOException {
-        DataInputStream input = new DataInputStream(socket.getInputStream());
-        byte[] length = new byte[Integer.BYTES];
-        input.readFully(length);
-        byte[] response = new byte[ByteBuffer.wrap(length).getInt()];
-        input.readFully(response);
-        return request.parse(ByteBuffer.wrap(response), 0);
+        return request.parse(client.readFrame(), 0);
     }
 
     @Override
     public void close() throws IOException {
-        socket.close();
+        if (client != null) {
+            client.close();
+            client = null;
+        }
     }
 }

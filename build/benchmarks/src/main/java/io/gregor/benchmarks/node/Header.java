@@ -5,7 +5,9 @@ import io.gregor.benchmarks.cluster.Options;
 import io.gregor.benchmarks.cluster.Report;
 import io.gregor.benchmarks.cluster.Steps;
 import io.gregor.benchmarks.cluster.Target;
+import io.gregor.testkit.Commands;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,10 +42,10 @@ record Header(Options options) {
     }
 
     /** A distribution does not know its commit, so this is the commit of the source tree around it. */
-    private static String commit(Path distribution) throws InterruptedException {
+    private static String commit(Path distribution) {
         try {
             return "commit "
-                    + Steps.execute(List.of(
+                    + Commands.run(List.of(
                                     "git",
                                     "-C",
                                     distribution.toString(),
@@ -53,7 +55,7 @@ record Header(Options options) {
                                     "--exclude=*",
                                     "--abbrev=8"))
                             .strip();
-        } catch (IOException | IllegalStateException outsideOfGit) {
+        } catch (UncheckedIOException | IllegalStateException outsideOfGit) {
             return "a build of an unknown commit";
         }
     }

@@ -1,8 +1,7 @@
 package io.gregor.benchmarks.node;
 
 import io.gregor.benchmarks.cluster.Node;
-import io.gregor.benchmarks.cluster.Steps;
-import io.gregor.benchmarks.cluster.Target;
+import io.gregor.testkit.Commands;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -13,7 +12,7 @@ record LiveHeap(long bytes, long directBuffers) {
     private static final Pattern CLASS_LINE = Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
     static LiveHeap of(Node node) throws IOException, InterruptedException {
-        return parse(Steps.execute(List.of(Target.jdkTool("jcmd"), Long.toString(node.pid()), "GC.class_histogram")));
+        return parse(Commands.run(List.of(Commands.jdkTool("jcmd"), Long.toString(node.pid()), "GC.class_histogram")));
     }
 
     /** Leaves out the fillers with which newer JVMs cover dead objects. */

@@ -2,8 +2,9 @@ package io.gregor.benchmarks.node;
 
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.CpuTime;
-import io.gregor.benchmarks.cluster.ProcessStat;
 import io.gregor.benchmarks.cluster.Steps;
+import io.gregor.testkit.Commands;
+import io.gregor.testkit.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ record Machine(long nowNs, double othersSeconds, double stolenSeconds) {
 
     /** Writes the dirty pages, and gives the nodes up to two seconds to finish what earlier work has left to them. */
     static void settle(List<Cluster> clusters) throws IOException, InterruptedException {
-        Steps.execute(
+        Commands.run(
                 List.of("sync", "-f", clusters.get(0).options().path("--dir").toString()));
         List<Long> pids = runningPids(clusters);
         for (int probe = 0; probe < MAX_PROBES; probe++) {

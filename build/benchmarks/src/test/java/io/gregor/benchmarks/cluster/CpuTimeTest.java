@@ -2,6 +2,7 @@ package io.gregor.benchmarks.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.testkit.ProcessStat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

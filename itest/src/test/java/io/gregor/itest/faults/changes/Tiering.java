@@ -7,8 +7,8 @@ import io.gregor.itest.faults.Fault;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
-import io.gregor.itest.faults.hosts.Commands;
 import io.gregor.itest.faults.hosts.Victims;
+import io.gregor.testkit.Commands;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -106,10 +106,10 @@ public final class Tiering implements Part {
         }
         topic.check();
         Path flag = remote().resolve(SlowDeletions.FLAG);
-        Commands.run("touch '%s'", flag);
+        Commands.sh("touch '%s'".formatted(flag));
         // Kafka applies no metadata during a deletion, so that must not last as long as the steps wait.
         CompletableFuture<Void> written = new CompletableFuture<Void>().completeOnTimeout(null, 30, TimeUnit.SECONDS);
-        CompletableFuture<Void> quickAgain = written.thenRun(() -> Commands.run("rm '%s'", flag));
+        CompletableFuture<Void> quickAgain = written.thenRun(() -> Commands.sh("rm '%s'".formatted(flag)));
         try {
             topic.delete();
             topic.create(PARTITIONS, replicas, tiered(1));

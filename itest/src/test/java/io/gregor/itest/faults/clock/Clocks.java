@@ -5,8 +5,8 @@ import io.gregor.itest.faults.Fault.Effect;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
-import io.gregor.itest.faults.hosts.Commands;
 import io.gregor.itest.faults.hosts.Victims;
+import io.gregor.testkit.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ public final class Clocks implements Part {
     @Override
     public void open(Testbed testbed) {
         // The library leaves files there that are named by the pid. The mount is private to the run.
-        Commands.run("mount -n -t tmpfs faults /dev/shm");
+        Commands.sh("mount -n -t tmpfs faults /dev/shm");
         Path directory = Path.of("/run");
         setOffset(directory, 7200);
         ProcessBuilder check =

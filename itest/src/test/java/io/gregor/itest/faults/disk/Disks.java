@@ -8,10 +8,10 @@ import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
 import io.gregor.itest.faults.changes.ScratchTopic;
 import io.gregor.itest.faults.disk.FaultyDisk.State;
-import io.gregor.itest.faults.hosts.Commands;
 import io.gregor.itest.faults.hosts.Health;
 import io.gregor.itest.faults.hosts.Victims;
 import io.gregor.itest.faults.work.Bystanders;
+import io.gregor.testkit.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -42,9 +42,8 @@ public final class Disks implements Part {
     public void open(Testbed testbed) {
         voters = testbed.voters();
         try {
-            Commands.run(
-                    "fuse=$(pkg-config --cflags --libs fuse3); gcc -std=gnu2x -O1 -o %s faults/disk/*.c $fuse",
-                    PROGRAM);
+            Commands.sh("fuse=$(pkg-config --cflags --libs fuse3); gcc -std=gnu2x -O1 -o %s faults/disk/*.c $fuse"
+                    .formatted(PROGRAM));
         } catch (IllegalStateException notBuilt) {
             throw new IllegalStateException(
                     "faulty-disk cannot be built; install gcc, pkg-config and libfuse3-dev, or see the log", notBuilt);

@@ -3,22 +3,26 @@ package io.gregor.itest.faults.hosts;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.ShellSocket;
+import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
+import io.gregor.testkit.Commands;
+import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.Program;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Shared: any thread. A node's process on its host. */
@@ -26,32 +30,39 @@ final class HostedNode implements Node {
     /** The run's directory is also mounted here, because the path of a shell's socket has about 100 bytes at most. */
     private static final Path HOMES = Path.of("/run/faults");
 
+    /** The JVM's file in /tmp is named by the pid, which is the same in runs that go on side by side. */
+    private static final String NO_SHARED_FILE = "-XX:+PerfDisableSharedMem";
+
     private final int id;
     private final Testbed testbed;
     private final Program program;
     private final List<Part> parts;
     private final Set<Process> mayEnd = ConcurrentHashMap.newKeySet();
-    private volatile Process process;
+    private final NodeProcess node;
     private boolean isRetired;
 
     HostedNode(int id, Testbed testbed, Program program, List<Part> parts) {
         this.id = id;
         this.testbed = testbed;
-        this.program = program;
+        this.program = program.shortLived()
+                .withEnvironment(Map.of("GREGOR_HEAP_OPTS", Program.SMALL_HEAP)) // LiveHeap's limit depends on it
+                .withJvmOptions(List.of(NO_SHARED_FILE))
+                .withJvmOptions(LiveHeap.JVM_OPTIONS);
         this.parts = parts;
+        node = NodeProcess.in(HOMES.resolve("node-" + id), Network.on(id));
     }
 
     /** Creates the host and the formatted data directory. */
     void install() {
         Network.addHost(id);
-        Commands.run("mkdir -p %s", dataDirectory());
+        Commands.sh("mkdir -p %s".formatted(dataDirectory()));
         parts.forEach(part -> part.prepare(this));
         format();
     }
 
     @Override
     public void format() {
-        Commands.run(onHost(program.format(home(), writeConfig())));
+        node.format(program, writeConfig(), Cluster.ID, List.of("--ignore-formatted"));
     }
 
     @Override
@@ -59,13 +70,12 @@ final class HostedNode implements Node {
         if (isAlive() || isRetired) {
             return;
         }
-        ProcessBuilder command = onHost(program.start(home(), writeConfig()))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        home().resolve("console.log").toFile()));
-        parts.forEach(part -> part.environment(this, command.environment()));
-        process = Commands.start(command);
-        process.onExit().thenAccept(this::ended);
+        Path config = writeConfig();
+        Map<String, String> environment = new HashMap<>();
+        parts.forEach(part -> part.environment(this, environment));
+        node.start(program.withEnvironment(environment), config, List.of())
+                .onExit()
+                .thenAccept(this::ended);
     }
 
     private void ended(Process ended) {
@@ -76,13 +86,6 @@ final class HostedNode implements Node {
                             "%s ended by itself with status=%s; see node-%s/console.log"
                                     .formatted(this, ended.exitValue(), id));
         }
-    }
-
-    private ProcessBuilder onHost(List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(
-                Stream.concat(Network.on(id).stream(), command.stream()).toList());
-        builder.environment().putAll(program.environment());
-        return builder;
     }
 
     private Map<String, String> settings() {
@@ -118,7 +121,7 @@ final class HostedNode implements Node {
     public void kill() {
         if (isAlive()) {
             mayEnd();
-            Waits.get(process.destroyForcibly().onExit());
+            node.kill();
         }
     }
 
@@ -127,15 +130,11 @@ final class HostedNode implements Node {
         if (!isAlive()) {
             return;
         }
-        Process stopping = process;
         mayEnd();
-        stopping.destroy();
+        node.terminate();
         // A controlled shutdown needs the quorum, which a fault may take away for a while.
         Duration limit = Waits.LIMIT.multipliedBy(2);
-        stopping.onExit()
-                .completeOnTimeout(stopping, limit.toSeconds(), TimeUnit.SECONDS)
-                .join();
-        if (stopping.isAlive()) {
+        if (!node.endsWithin(limit)) {
             signal("QUIT");
             testbed.timeline().finding("node-hangs", this + " still runs " + limit.toSeconds() + " s after SIGTERM");
         }
@@ -147,24 +146,22 @@ final class HostedNode implements Node {
     }
 
     void signal(String name) {
-        if (isAlive()) {
-            Commands.run("kill -s %s %s", name, process.pid());
-        }
+        node.signal(name);
     }
 
     @Override
     public void mayEnd() {
-        mayEnd.add(process);
+        mayEnd.add(node.process());
     }
 
     @Override
     public boolean isAlive() {
-        return process != null && process.isAlive();
+        return node.isAlive();
     }
 
     @Override
     public long pid() {
-        return process.pid();
+        return node.process().pid();
     }
 
     @Override
@@ -184,7 +181,7 @@ final class HostedNode implements Node {
 
     @Override
     public Path home() {
-        return HOMES.resolve("node-" + id);
+        return node.home();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
 import io.gregor.itest.faults.Timeline;
+import io.gregor.testkit.Program;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

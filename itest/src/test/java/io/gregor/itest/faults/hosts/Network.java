@@ -1,5 +1,6 @@
 package io.gregor.itest.faults.hosts;
 
+import io.gregor.testkit.Commands;
 import java.util.List;
 import java.util.Map;
 
@@ -16,7 +17,7 @@ final class Network {
     }
 
     static void addHost(int host) {
-        Commands.run(
+        Commands.sh(
                 """
                 ip link show lan
                 ip netns add host-%1$s
@@ -25,8 +26,8 @@ final class Network {
                 ip -n host-%1$s address add %2$s/24 dev eth0
                 ip -n host-%1$s link set eth0 up
                 ip -n host-%1$s link set lo up
-                """,
-                host, address(host));
+                """
+                        .formatted(host, address(host)));
     }
 
     /** The prefix of a command that runs on a host. Unlike {@code ip netns exec}, it shares the harness's mounts. */
@@ -44,16 +45,16 @@ final class Network {
         matches.forEach((hook, match) -> rules.append(
                 "; add chain ip loss %1$s { type filter hook %1$s priority 0; }; add rule ip loss %1$s %2$s eth0 %3$s drop"
                         .formatted(hook, hook.equals("input") ? "iifname" : "oifname", match)));
-        Commands.run("ip netns exec host-%s nft '%s'", host, rules);
-        return () -> Commands.run("ip netns exec host-%s nft delete table ip loss", host);
+        Commands.sh("ip netns exec host-%s nft '%s'".formatted(host, rules));
+        return () -> Commands.sh("ip netns exec host-%s nft delete table ip loss".formatted(host));
     }
 
     /** Limits each direction of a host's link. */
     static Runnable limit(int host, int kbitPerSecond) {
-        Commands.run(
-                "tc qdisc add dev port-%1$s root %2$s; tc -n host-%1$s qdisc add dev eth0 root %2$s",
-                host, "tbf rate " + kbitPerSecond + "kbit burst 16kb latency 500ms");
-        return () -> Commands.run("tc qdisc del dev port-%1$s root; tc -n host-%1$s qdisc del dev eth0 root", host);
+        Commands.sh("tc qdisc add dev port-%1$s root %2$s; tc -n host-%1$s qdisc add dev eth0 root %2$s"
+                .formatted(host, "tbf rate " + kbitPerSecond + "kbit burst 16kb latency 500ms"));
+        return () ->
+                Commands.sh("tc qdisc del dev port-%1$s root; tc -n host-%1$s qdisc del dev eth0 root".formatted(host));
     }
 
     /** Plugs a host into the bridge {@code detour}, which a proxy joins to {@code lan}. Its connections stay open. */
@@ -62,15 +63,15 @@ final class Network {
                 new ProcessBuilder("python3", "faults/delay.py", "tap-lan", "tap-detour", String.valueOf(delayMs))
                         .redirectError(ProcessBuilder.Redirect.INHERIT));
         proxy.inputReader().lines().findFirst().orElseThrow(() -> new IllegalStateException("delay.py has ended"));
-        Commands.run(
+        Commands.sh(
                 """
                 ip link set tap-lan master lan up
                 ip link set tap-detour master detour up
                 ip link set port-%s master detour
-                """,
-                host);
+                """
+                        .formatted(host));
         return () -> {
-            Commands.run("ip link set port-%s master lan", host);
+            Commands.sh("ip link set port-%s master lan".formatted(host));
             proxy.destroyForcibly().onExit().join();
         };
     }

@@ -11,10 +11,10 @@ import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
 import io.gregor.itest.faults.changes.ScratchTopic;
 import io.gregor.itest.faults.changes.Steps;
-import io.gregor.itest.faults.hosts.Commands;
 import io.gregor.itest.faults.hosts.Health;
 import io.gregor.itest.faults.hosts.Victims;
 import io.gregor.itest.faults.mistakes.LogFiles.Batch;
+import io.gregor.testkit.Commands;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ public final class Mistakes implements Part {
         victim.stop();
         for (TopicPartition partition : deleted) {
             Path folder = victim.logDirectoryOf(partition).orElseThrow().resolve(partition.toString());
-            Commands.run(keepsFolder ? "rm -f %1$s/*.log %1$s/*index" : "rm -r %s", folder);
+            Commands.sh((keepsFolder ? "rm -f %1$s/*.log %1$s/*index" : "rm -r %s").formatted(folder));
         }
         String detail = "%s stops, then %s, which loses the %s of %s"
                 .formatted(whole, victim, keepsFolder ? "segments" : "folders", deleted);
@@ -86,7 +86,7 @@ public final class Mistakes implements Part {
         Path disk =
                 node.logDirectories().get(random.nextInt(node.logDirectories().size()));
         node.stop();
-        Commands.run("find %s -mindepth 1 -delete", disk);
+        Commands.sh("find %s -mindepth 1 -delete".formatted(disk));
         node.format();
         return new Effect(node + ", " + node.home().relativize(disk) + " is emptied and formatted", () -> {
             node.start();

@@ -5,7 +5,7 @@ import io.gregor.itest.faults.Timeline.Event;
 import io.gregor.itest.faults.Timeline.Finding;
 import io.gregor.itest.faults.Timeline.Lane;
 import io.gregor.itest.faults.Workload.Second;
-import io.gregor.itest.faults.check.Check;
+import io.gregor.testkit.history.Check;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.gregor.itest.faults.run;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.faults.hosts.Hosts;
-import io.gregor.itest.faults.hosts.Program;
+import io.gregor.testkit.Program;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -17,8 +17,8 @@ record Options(
         String command) {
     static Options read() {
         Program program = value("kafka").isEmpty()
-                ? new Program(false, GregorProcess.DISTRIBUTION)
-                : new Program(true, Path.of(value("kafka")));
+                ? Program.gregor(GregorProcess.DISTRIBUTION)
+                : Program.kafka(Path.of(value("kafka")));
         return new Options(
                 new Hosts.Plan(program, number("nodes"), number("seed"), Path.of(value("directory"))),
                 Duration.ofMinutes(number("minutes")),

@@ -12,6 +12,7 @@ import io.gregor.itest.faults.Timeline.Lane;
 import io.gregor.itest.faults.Workload;
 import io.gregor.itest.faults.hosts.Health;
 import io.gregor.itest.faults.hosts.Hosts;
+import io.gregor.testkit.replica.StoredPartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

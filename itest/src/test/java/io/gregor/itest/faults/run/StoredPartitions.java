@@ -4,6 +4,7 @@ import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Testbed;
 import io.gregor.itest.faults.hosts.Health;
+import io.gregor.testkit.replica.StoredPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,7 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.Check;
-import io.gregor.itest.faults.check.HighWatermark;
-import io.gregor.itest.faults.check.Silence;
+import io.gregor.testkit.history.Check;
+import io.gregor.testkit.history.HighWatermark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.CommittedOffset;
+import io.gregor.testkit.history.CommittedOffset;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;

@@ -1,7 +1,7 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.CommittedOffset;
-import io.gregor.itest.faults.check.History;
+import io.gregor.testkit.history.CommittedOffset;
+import io.gregor.testkit.history.History;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.Sighting;
+import io.gregor.testkit.history.Sighting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.gregor.itest.faults.work;
 
 import io.gregor.itest.faults.Testbed;
-import io.gregor.itest.faults.check.Sighting;
-import io.gregor.itest.faults.check.Verdict;
+import io.gregor.testkit.history.Sighting;
+import io.gregor.testkit.history.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

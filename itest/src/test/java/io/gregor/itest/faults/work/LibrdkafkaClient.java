@@ -1,7 +1,7 @@
 package io.gregor.itest.faults.work;
 
 import io.gregor.itest.Background;
-import io.gregor.itest.faults.check.Sighting;
+import io.gregor.testkit.history.Sighting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.Reader;
-import io.gregor.itest.faults.check.Sighting;
+import io.gregor.testkit.history.Reader;
+import io.gregor.testkit.history.Sighting;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.IsolationLevel;

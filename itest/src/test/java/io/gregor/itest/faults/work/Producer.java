@@ -1,7 +1,7 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.Sighting;
-import io.gregor.itest.faults.check.Writer;
+import io.gregor.testkit.history.Sighting;
+import io.gregor.testkit.history.Writer;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.itest.faults.Testbed;
-import io.gregor.itest.faults.check.Columns;
-import io.gregor.itest.faults.check.Findings;
-import io.gregor.itest.faults.check.History;
+import io.gregor.testkit.history.Columns;
+import io.gregor.testkit.history.Findings;
+import io.gregor.testkit.history.History;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;

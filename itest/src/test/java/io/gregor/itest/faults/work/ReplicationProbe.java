@@ -1,8 +1,8 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.Check;
-import io.gregor.itest.faults.check.Sighting;
-import io.gregor.itest.faults.check.Writer;
+import io.gregor.testkit.history.Check;
+import io.gregor.testkit.history.Sighting;
+import io.gregor.testkit.history.Writer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gregor.itest.faults.work;
 
-import io.gregor.itest.faults.check.Reader;
-import io.gregor.itest.faults.check.ShareDeliveries;
-import io.gregor.itest.faults.check.Sighting;
+import io.gregor.testkit.history.Reader;
+import io.gregor.testkit.history.ShareDeliveries;
+import io.gregor.testkit.history.Sighting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

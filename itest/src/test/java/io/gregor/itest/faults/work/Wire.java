@@ -1,14 +1,14 @@
 package io.gregor.itest.faults.work;
 
 import io.gregor.itest.Background;
-import io.gregor.itest.faults.check.Check;
-import io.gregor.itest.faults.check.Findings;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import io.gregor.testkit.RawClient;
+import io.gregor.testkit.history.Check;
+import io.gregor.testkit.history.Findings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Owned by a probe's thread; a second thread reads. A plaintext connection that pipelines requests and never retries.
+ * Owned by a probe's thread; a second thread reads. Pipelines requests over a {@link RawClient}.
  * A response out of turn is a finding.
  */
 final class Wire implements AutoCloseable {
@@ -28,7 +28,7 @@ final class Wire implements AutoCloseable {
 
     private record Call(RequestHeader header, long sentMs, CompletableFuture<AbstractResponse> response) {}
 
-    private final Socket socket = new Socket();
+    private final RawClient client;
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final Findings findings;
     private final String name;
@@ -39,13 +39,12 @@ final class Wire implements AutoCloseable {
     Wire(String host, int port, Findings findings) {
         this.findings = findings;
         try {
-            socket.setTcpNoDelay(true);
-            socket.connect(new InetSocketAddress(host, port), 1_000);
+            client = RawClient.connect(
+                    new Socket(), new InetSocketAddress(host, port), Duration.ofSeconds(1), Duration.ZERO);
         } catch (IOException fault) {
-            close();
             throw new KafkaException("no connection to host=" + host, fault);
         }
-        name = "broker=%s:%d clientPort=%d".formatted(host, port, socket.getLocalPort());
+        name = "broker=%s:%d clientPort=%d".formatted(host, port, client.localPort());
         Background.run(this::read);
     }
 
@@ -55,14 +54,9 @@ final class Wire implements AutoCloseable {
                 new RequestHeader(request.apiKey(), request.version(), "probe", ++correlationId),
                 sentMs,
                 new CompletableFuture<>());
-        ByteBuffer body = request.serializeWithHeader(call.header());
         calls.add(call);
         try {
-            socket.getOutputStream()
-                    .write(ByteBuffer.allocate(4 + body.remaining())
-                            .putInt(body.remaining())
-                            .put(body)
-                            .array());
+            client.send(call.header(), request);
         } catch (IOException closed) {
             close();
         }
@@ -85,12 +79,10 @@ final class Wire implements AutoCloseable {
 
     private void read() {
         try {
-            DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-            byte[] frame;
+            ByteBuffer frame;
             do {
-                frame = new byte[in.readInt()];
-                in.readFully(frame);
-            } while (complete(ByteBuffer.wrap(frame)));
+                frame = client.readFrame();
+            } while (complete(frame));
         } catch (IOException closed) {
             // Faults close connections. The open calls fail below.
         } catch (RuntimeException damaged) {
@@ -114,7 +106,7 @@ final class Wire implements AutoCloseable {
     }
 
     boolean isOpen() {
-        return !socket.isClosed();
+        return !client.isClosed();
     }
 
     boolean hasResponded() {
@@ -151,7 +143,7 @@ final class Wire implements AutoCloseable {
 
     @Override
     public void close() {
-        Utils.closeQuietly(socket, "probe");
+        Utils.closeQuietly(client, "probe");
         calls.forEach(call -> call.response().completeExceptionally(new IOException("closed: " + name)));
     }
 }

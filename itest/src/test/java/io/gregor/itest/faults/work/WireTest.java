@@ -3,7 +3,7 @@ package io.gregor.itest.faults.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.itest.faults.check.Findings;
+import io.gregor.testkit.history.Findings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

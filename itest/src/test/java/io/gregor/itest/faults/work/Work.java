@@ -1,8 +1,8 @@
 package io.gregor.itest.faults.work;
 
 import io.gregor.itest.faults.Testbed;
-import io.gregor.itest.faults.check.Findings;
-import io.gregor.itest.faults.check.History;
+import io.gregor.testkit.history.Findings;
+import io.gregor.testkit.history.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.LoadStats;
@@ -34,7 +35,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Owned by the test thread. Replaces each bundle of one node by a build of itself, under load, and prints the table of
  * {@code docs/operate/change-settings.md}. Runs only with a choice of rows, such as {@code -Dgregor.it.bundles=all}.
  */
-@EnabledIfSystemProperty(named = BundleUpdatesIT.BUNDLES, matches = ".*")
+@LongRun(property = BundleUpdatesIT.BUNDLES, inGroup = "all")
 class BundleUpdatesIT {
     static final String BUNDLES = "gregor.it.bundles";
     private static final int IDLE_PARTITIONS = 1_000;

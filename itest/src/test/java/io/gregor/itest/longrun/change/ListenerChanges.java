@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

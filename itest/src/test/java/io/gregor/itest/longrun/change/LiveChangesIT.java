@@ -2,6 +2,7 @@ package io.gregor.itest.longrun.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.itest.LongRun;
 import io.gregor.itest.longrun.ClientReport;
 import io.gregor.itest.longrun.DefaultClients;
 import io.gregor.itest.longrun.RunOptions;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code docs/operate/change-settings.md}. Gregor must make each without harm; Kafka's results are only recorded. Runs only with a
  * choice of rows, such as {@code -Dgregor.it.changes=all}.
  */
-@EnabledIfSystemProperty(named = LiveChangesIT.CHANGES, matches = ".*")
+@LongRun(property = LiveChangesIT.CHANGES, inGroup = "all")
 class LiveChangesIT {
     static final String CHANGES = "gregor.it.changes";
     private static final String KAFKA = "kafka";

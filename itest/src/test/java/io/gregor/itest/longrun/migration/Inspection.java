@@ -3,7 +3,9 @@ package io.gregor.itest.longrun.migration;
 import static io.gregor.itest.cluster.Waits.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.itest.longrun.ReplicaComparison;
+import io.gregor.itest.longrun.Patience;
+import io.gregor.testkit.replica.ReplicaComparison;
+import io.gregor.testkit.replica.StoredReplica;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -70,13 +72,18 @@ final class Inspection {
     }
 
     /** Compares all logs from offset 0, and returns the number of batches. */
-    int assertSameReplicas() {
+    long assertSameReplicas() {
         Map<TopicPartition, Long> ends = ends();
         ends.put(new TopicPartition("__cluster_metadata", 0), quorum().highWatermark());
-        return new ReplicaComparison(machines.stream()
-                        .map(machine -> new StoredReplica(machine.data()))
-                        .toList())
-                .assertSameUpTo(ends);
+        List<StoredReplica> replicas = machines.stream()
+                .map(machine -> new StoredReplica(machine.data()))
+                .toList();
+        for (StoredReplica replica : replicas) {
+            ends.forEach(
+                    (partition, end) -> Patience.until(replica + " has partition=" + partition + " up to offset=" + end)
+                            .until(() -> replica.end(partition) >= end));
+        }
+        return new ReplicaComparison(replicas).assertSameUpTo(ends);
     }
 
     /** Expects the offsets that the previous call has committed, and commits new ones. */

@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.gregor.itest.longrun.Patience;
+import io.gregor.testkit.Commands;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Immutable. The directory and the terminal of one node, whichever program it runs. */
+/**
+ * Immutable. The directory and the terminal of one node, whichever program it runs. The page's own commands start and
+ * stop the node, since they are what is tested.
+ */
 final class Machine {
     enum Program {
         KAFKA,
@@ -60,32 +62,17 @@ final class Machine {
 
     /** Runs the commands in bash, fails if one of them does, and returns their output. It stays in terminal.log. */
     String run(String commands) {
-        File log = directory.resolve("terminal.log").toFile();
-        int before = log.exists() ? contentOf(log).length() : 0;
-        ProcessBuilder builder = new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands + NOTE_PID)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log));
-        builder.environment().putAll(variables);
-        Process bash = start(builder);
-        try {
-            Patience.until("node=" + id + " has run " + commands).until(() -> !bash.isAlive());
-        } finally {
-            bash.destroyForcibly();
-        }
-        String output = contentOf(log).substring(before);
-        assertThat(bash.exitValue())
+        Path log = directory.resolve("terminal.log");
+        int before = Commands.text(log).length();
+        ProcessBuilder bash =
+                new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands + NOTE_PID).directory(directory.toFile());
+        bash.environment().putAll(variables);
+        int status = Commands.run(bash, log, Patience.LIMIT);
+        String output = Commands.text(log).substring(before);
+        assertThat(status)
                 .as("exit status on node=%d of%n%s%n%s", id, commands, output)
                 .isZero();
         return output;
-    }
-
-    private static Process start(ProcessBuilder builder) {
-        try {
-            return builder.start();
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
     }
 
     /** Kills the node, if one runs. */

@@ -3,6 +3,7 @@ package io.gregor.itest.longrun.migration;
 import static io.gregor.itest.cluster.Waits.get;
 import static io.gregor.itest.cluster.Waits.soon;
 
+import io.gregor.itest.LongRun;
 import io.gregor.itest.longrun.ClientReport;
 import io.gregor.itest.longrun.DefaultClients;
 import io.gregor.itest.longrun.RunOptions;
@@ -21,7 +22,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Owned by the test thread. Runs the code blocks of docs/operate/migrate.md under load. Runs only with
  * {@code -Dgregor.it.migration=plain} or {@code secured}.
  */
-@EnabledIfSystemProperty(named = MigrationIT.WALK, matches = ".*")
+@LongRun(property = MigrationIT.WALK, inGroup = "")
 class MigrationIT {
     static final String WALK = "gregor.it.migration";
 

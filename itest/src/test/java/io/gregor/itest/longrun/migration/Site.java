@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Cluster;
-import io.gregor.itest.longrun.KafkaNode;
+import io.gregor.testkit.Commands;
+import io.gregor.testkit.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class Site implements AutoCloseable {
             "server-start", "server-stop", "storage", "configs", "topics", "leader-election", "metadata-quorum");
 
     /** Each node runs Gregor once, so a class data archive would be written in vain. */
-    private static final String GREGOR_JVM = GregorProcess.SHORT_LIVED_JVM + " -Xshare:auto";
+    private static final String GREGOR_JVM = Program.SHORT_LIVED_JVM + " -Xshare:auto";
 
     private final Path directory;
     private final Security security;
@@ -47,11 +48,12 @@ final class Site implements AutoCloseable {
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "KAFKA_JAVA",
-                String.join(" ", KafkaNode.JVM),
+                Commands.jdkTool("java") + " "
+                        + String.join(" ", Program.kafka(kafkaLibs).shortLived().jvmOptions()),
                 "KAFKA_LIBS",
                 kafkaLibs.toAbsolutePath().toString(),
                 "KAFKA_HEAP_OPTS",
-                "-Xms256m -Xmx512m -XX:MetaspaceSize=128m",
+                Program.SMALL_HEAP,
                 "GREGOR_OPTS",
                 GREGOR_JVM);
         machines = Cluster.BROKERS.stream()

@@ -86,7 +86,7 @@ record Walk(Site site, Security security, Inspection inspection, DefaultClients 
                     .findFirst()
                     .ifPresent(gregor -> assertKafkaIsRecognised(gregor, programs));
         }
-        int batches = inspection.assertSameReplicas();
+        long batches = inspection.assertSameReplicas();
         System.out.println("checked nodes=" + programs + " quorumLeader="
                 + inspection.quorum().leaderId() + " sameBatches=" + batches + " " + pipeline);
     }
