@@ -22,6 +22,7 @@
     <module>bundles/api</module>
     <module>bundles/internal-api</module>
     <module>build/testing</module>
+    <module>build/testkit</module>
     <module>bundles/node</module>
     <module>bundles/transport</module>
     <module>bundles/dispatch</module>
@@ -386,7 +387,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
               <outputReactorProjects>false</outputReactorProjects>
               <skipAttach>true</skipAttach>
               <includeProvidedScope>false</includeProvidedScope>
-              <excludeArtifactId>testing,test-support,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
+              <excludeArtifactId>testing,testkit,test-support,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

@@ -32,6 +32,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For handlers that tests put into a node. -->
     <dependency>
       <groupId>io.gregor</groupId>

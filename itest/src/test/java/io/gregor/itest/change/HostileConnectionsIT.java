@@ -3,9 +3,9 @@ package io.gregor.itest.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.itest.RawClient;
 import io.gregor.itest.load.Frames;
 import io.gregor.itest.load.Load;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import org.junit.jupiter.api.AfterAll;

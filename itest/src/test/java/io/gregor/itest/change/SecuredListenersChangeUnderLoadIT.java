@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
 import io.gregor.itest.load.ThrottledApi;
 import io.gregor.itest.security.SecuredNode;
+import io.gregor.testkit.RawClient;
 import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.Map;

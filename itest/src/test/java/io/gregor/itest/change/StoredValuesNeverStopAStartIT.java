@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

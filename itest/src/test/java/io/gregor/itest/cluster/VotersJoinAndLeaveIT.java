@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
+import io.gregor.testkit.RawClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.data.DataClients;
+import io.gregor.testkit.RawClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,11 +35,10 @@ import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prints the table in docs/reference/limits.md. */
-@EnabledIfSystemProperty(named = "gregor.it.growth", matches = "true")
+@LongRun(property = "gregor.it.growth")
 class GrowingLoadIT {
     private static final int PARTITIONS = Integer.getInteger("gregor.it.partitions", 20_000);
     private static final int LONGEST_TOPIC_NAME = 249;

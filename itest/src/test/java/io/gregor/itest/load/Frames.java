@@ -1,6 +1,6 @@
 package io.gregor.itest.load;
 
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

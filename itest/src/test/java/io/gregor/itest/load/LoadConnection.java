@@ -1,7 +1,7 @@
 package io.gregor.itest.load;
 
-import io.gregor.itest.RawClient;
 import io.gregor.itest.load.Frames.Frame;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.load.Load;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.plugins.extensions.BobPrincipalBuilder;
 import io.gregor.itest.plugins.extensions.BrokerSevenSelector;
 import io.gregor.itest.plugins.extensions.RecordingReporter;
 import io.gregor.itest.plugins.extensions.SecretTopicsAuthorizer;
 import io.gregor.itest.plugins.extensions.SharedQuotaCallback;
 import io.gregor.itest.plugins.extensions.ShortNamesPolicy;
+import io.gregor.testkit.RawClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

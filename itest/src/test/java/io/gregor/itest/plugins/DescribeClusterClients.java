@@ -2,7 +2,7 @@ package io.gregor.itest.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.example.echo.client.EchoClient;
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.plugins.filters.ClosedTopicsFilter;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.load.Load;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

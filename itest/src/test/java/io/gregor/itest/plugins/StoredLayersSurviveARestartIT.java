@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.api.security.ChannelLayers;
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.plugins.extensions.RecordingLayers;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -14,11 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Strimzi's metrics reporter, as published, comes to a running node, is replaced, survives a restart, and goes. */
-@EnabledIfSystemProperty(named = PublishedPlugins.DIRECTORY, matches = ".+")
+@LongRun(property = PublishedPlugins.DIRECTORY, inGroup = "")
 class StrimziReporterIT {
     private static final String PLUGIN = "strimzi-metrics";
     private static final String STRIMZI = "io.strimzi.kafka.metrics.prometheus.";

@@ -2,8 +2,8 @@ package io.gregor.itest.plugins;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gregor.itest.RawClient;
 import io.gregor.itest.plugins.version.VersionActivator;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.gregor.itest.quotas;
 
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

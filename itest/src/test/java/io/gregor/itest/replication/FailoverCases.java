@@ -12,7 +12,7 @@ import io.gregor.itest.cluster.ClusterClients;
 import io.gregor.itest.cluster.ClusterTopics;
 import io.gregor.itest.cluster.PartitionState;
 import io.gregor.itest.cluster.ReplicaLogs;
-import io.gregor.itest.cluster.ReplicaLogs.Batch;
+import io.gregor.testkit.replica.Batch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.security.TestCertificates;
@@ -37,7 +38,6 @@ import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The inter-broker listener moves, and its secrets change, while clients work. Each test ends by walking back. */
 public class InterBrokerCases {
@@ -141,7 +141,7 @@ public class InterBrokerCases {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "gregor.it.rotation", matches = "true")
+    @LongRun(property = "gregor.it.rotation")
     void authorityAndPasswordsChange() {
         X509Certificate previous = TestCertificates.authority();
         X509Certificate next = TestCertificates.otherAuthority();

@@ -4,9 +4,9 @@ import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.NodeJmx;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
+import io.gregor.testkit.RawClient;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
+import io.gregor.testkit.RawClient;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;

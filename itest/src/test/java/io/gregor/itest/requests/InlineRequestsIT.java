@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
+import io.gregor.testkit.RawClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

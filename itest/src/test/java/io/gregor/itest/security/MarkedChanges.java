@@ -4,7 +4,7 @@ import static io.gregor.itest.security.MarkedSecretsNode.FIELDS;
 import static io.gregor.itest.security.MarkedSecretsNode.MARK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;

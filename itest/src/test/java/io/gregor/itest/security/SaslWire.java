@@ -1,6 +1,6 @@
 package io.gregor.itest.security;
 
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;

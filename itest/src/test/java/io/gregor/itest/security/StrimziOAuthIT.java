@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.plugins.PublishedPlugins;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,11 +18,10 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Strimzi's OAuth library, as published, validates tokens with the keys of an issuer, and is replaced live. */
-@EnabledIfSystemProperty(named = PublishedPlugins.DIRECTORY, matches = ".+")
+@LongRun(property = PublishedPlugins.DIRECTORY, inGroup = "")
 class StrimziOAuthIT {
     private static final String PLUGIN = "strimzi-oauth";
     private static final String OAUTH = "listener.name.oauth.oauthbearer.";

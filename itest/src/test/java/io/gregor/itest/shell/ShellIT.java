@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;

@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.plugins.PublishedPlugins;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Aiven's tiered storage, as published, with its back end for a file system, its own zstd and an old kafka-clients. */
-@EnabledIfSystemProperty(named = PublishedPlugins.DIRECTORY, matches = ".+")
+@LongRun(property = PublishedPlugins.DIRECTORY, inGroup = "")
 class AivenStorageIT {
     private static final String PLUGIN = "aiven-tiered-storage";
     private static final String AIVEN = "io.aiven.kafka.tieredstorage.";

@@ -3,7 +3,7 @@ package io.gregor.itest.transactions;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.plugins.trial.ProduceActivator;
 import io.gregor.itest.plugins.version.FailingActivator;
 import io.gregor.itest.plugins.version.FailingComponent;
 import io.gregor.itest.security.SecuredNode;
+import io.gregor.testkit.RawClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

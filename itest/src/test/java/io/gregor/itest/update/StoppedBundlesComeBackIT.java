@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.MixedLoad;
 import io.gregor.itest.security.SecuredNode;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

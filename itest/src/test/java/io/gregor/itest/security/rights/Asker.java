@@ -1,6 +1,6 @@
 package io.gregor.itest.security.rights;
 
-import io.gregor.itest.RawClient;
+import io.gregor.testkit.RawClient;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
