@@ -23,6 +23,7 @@
     <module>bundles/internal-api</module>
     <module>shared</module>
     <module>build/testing</module>
+    <module>build/testkit</module>
     <module>bundles/node</module>
     <module>bundles/transport</module>
     <module>bundles/dispatch</module>
@@ -395,7 +396,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
               <outputReactorProjects>false</outputReactorProjects>
               <skipAttach>true</skipAttach>
               <includeProvidedScope>false</includeProvidedScope>
-              <excludeArtifactId>testing,test-support,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
+              <excludeArtifactId>testing,testkit,test-support,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.NodeJmx;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.ShellSocket;
 import io.gregor.itest.load.Load;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class ChangingNode implements AutoCloseable {
     private static final String NETWORK_THREAD = "data-plane-kafka-network-thread-";
 
     /** Within this time, threads and MBeans must match a new configuration. */
-    static final Duration SOON = Duration.ofSeconds(30);
+    static final Duration SOON = Duration.ofSeconds(5);
 
     private final GregorProcess process;
     private Admin admin;

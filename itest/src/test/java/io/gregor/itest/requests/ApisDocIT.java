@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.Quick;
-import io.gregor.itest.RawClient;
 import io.gregor.itest.SharedNode;
+import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
