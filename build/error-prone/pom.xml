@@ -75,7 +75,6 @@
               <includes>
                 <include>bundles/*/src/main/java/**/*.java</include>
                 <include>shared/src/main/java/**/*.java</include>
-                <include>tools/src/main/java/**/*.java</include>
                 <include>launcher/src/main/java/**/*.java</include>
                 <include>tools/src/main/java/**/*.java</include>
                 <include>build/test*/src/main/java/**/*.java</include>

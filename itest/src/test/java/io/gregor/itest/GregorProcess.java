@@ -27,10 +27,13 @@ public final class GregorProcess implements AutoCloseable {
     public static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
     /** A killed broker can register again only after its session expires, which takes 9 seconds by default. */
-    public static final String SHORT_SESSION = "broker.session.timeout.ms=3000";
+    public static final String SHORT_SESSION = "broker.session.timeout.ms=6000";
 
     /** The heartbeat interval for {@link #SHORT_SESSION}. */
     public static final String SHORT_HEARTBEAT = "broker.heartbeat.interval.ms=500";
+
+    /** The version of the distribution's bundles, without a qualifier. */
+    public static final String VERSION = System.getProperty("gregor.version", "").replace("-SNAPSHOT", "");
 
     /** The assembled distribution. */
     public static final Path DISTRIBUTION = Path.of(System.getProperty("gregor.dist", "../launcher/target/gregor"));
@@ -46,10 +49,16 @@ public final class GregorProcess implements AutoCloseable {
             "transaction.state.log.num.partitions=3",
             "share.coordinator.state.topic.num.partitions=3");
 
+    /** The controller logs an ERROR for an event of over 2 s, which a slow fsync of the test machine can cause. */
+    private static final String PATIENT_CONTROLLER = "controller.performance.always.log.threshold.ms=60000";
+
     /** The number of this test JVM among those that run in parallel, from 1. */
     private static final int FORK = Integer.parseInt(System.getProperty("gregor.it.fork", "1"));
 
-    private static final int PORTS_OF_A_FORK = Integer.getInteger("gregor.it.ports", 2_000);
+    /** Maven starts fewer than two test JVMs for each core, and all their ports must stay below the ephemeral range. */
+    private static final int PORTS_OF_A_FORK = Integer.getInteger(
+            "gregor.it.ports", 16_000 / Math.max(8, 2 * Runtime.getRuntime().availableProcessors()));
+
     private static final FreePorts PORTS = new FreePorts(
             Integer.getInteger("gregor.it.first.port", 15_000) + (FORK - 1) * PORTS_OF_A_FORK, PORTS_OF_A_FORK);
     private static final String NO_HTTP = "gregor.http.listeners=";
@@ -103,6 +112,7 @@ public final class GregorProcess implements AutoCloseable {
     /** The same node without a process; {@link #launchFrom} starts one. */
     public static GregorProcess prepare(String config, Path home, int port, int controllerPort, String... overrides) {
         List<String> all = new ArrayList<>(SMALL_INTERNAL_TOPICS);
+        all.add(PATIENT_CONTROLLER);
         all.add("group.initial.rebalance.delay.ms=0");
         all.add("controller.quorum.voters=1@127.0.0.1:" + controllerPort);
         all.add("listeners="

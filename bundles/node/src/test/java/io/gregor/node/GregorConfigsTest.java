@@ -2,7 +2,7 @@ package io.gregor.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.node.GregorConfigs;
+import io.gregor.shared.keys.GregorConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -93,7 +93,7 @@ class HandlersAreSwappedUnderLoadIT {
             }
             load.during("stock bundle as it was", () -> {
                 Files.delete(deploy.resolve("handlers-data.jar"));
-                awaitServed(STOCK, "0.1.0");
+                awaitServed(STOCK, GregorProcess.VERSION);
             });
             load.finish();
             clients.finish();

@@ -3,6 +3,7 @@ package io.gregor.itest.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
 import io.gregor.itest.ShellSocket;
 import io.gregor.itest.load.Load;
@@ -66,7 +67,7 @@ class SecurityBundlesAreSwappedUnderLoadIT {
                 assertServes();
                 sessions.authenticateAgain();
             }
-            awaitVersions("0.1.0", "9.0." + SWAPS);
+            awaitVersions(GregorProcess.VERSION, "9.0." + SWAPS);
             assertThat(shell("certificate:list listener=SSL store=key alias=key")
                             .lines())
                     .as("title, one certificate")
@@ -84,7 +85,7 @@ class SecurityBundlesAreSwappedUnderLoadIT {
             overTls.finish();
             sessions.finish();
         }
-        awaitVersions("0.1.0");
+        awaitVersions(GregorProcess.VERSION);
         awaitBeans();
         assertThat(jmx.threads("gregor-certificates")).isEqualTo(threads).hasSize(1);
         assertThat(node.process().loggedErrors()).isEmpty();
@@ -96,13 +97,13 @@ class SecurityBundlesAreSwappedUnderLoadIT {
         swapTo("9.1.0");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(lines("security-tls"))
                 .hasSize(2)
-                .anyMatch(line -> line.contains("Resolved") && line.contains("0.1.0"))
+                .anyMatch(line -> line.contains("Resolved") && line.contains(GregorProcess.VERSION))
                 .anyMatch(line -> line.contains("Active") && line.contains("9.1.0")));
         assertServes();
         awaitBeans();
 
         undeploy();
-        awaitVersions("0.1.0");
+        awaitVersions(GregorProcess.VERSION);
         assertServes();
         awaitBeans();
         assertThat(jmx.threads("gregor-certificates")).hasSize(1);

@@ -19,7 +19,7 @@ import org.apache.kafka.server.config.ServerConfigs;
 
 /** What the clients of a node would notice, as far as its configuration and metadata show. Immutable. */
 final class ClientDifferences {
-    static final String MANUAL = " (docs/reference/apis.md#differences-from-kafka)";
+    static final String MANUAL = " (docs/reference/differences.md#requests)";
 
     private ClientDifferences() {}
 

@@ -66,7 +66,7 @@ class VersionSnapshotsTest {
     private static VersionSnapshots empty() {
         DeployerParts parts = DeployerParts.of(
                 Time.SYSTEM,
-                Fake.of(BundleContext.class, Map.of()),
+                Handovers.ofStoppingNode(),
                 Fake.of(ServiceComponentRuntime.class, Map.of()),
                 Path.of("unused"),
                 () -> 0,

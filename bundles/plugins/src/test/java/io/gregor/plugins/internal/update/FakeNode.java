@@ -1,7 +1,7 @@
 package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.handover.PluginsState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.RequestGate;
 import io.gregor.plugins.internal.deploy.DeployerParts;
@@ -99,7 +99,7 @@ final class FakeNode {
         offer(RequestGate.class, broker, Map.of(Role.PROPERTY, Role.BROKER.property()));
         offer(RequestGate.class, controller, Map.of(Role.PROPERTY, Role.CONTROLLER.property()));
         parts = DeployerParts.of(
-                time, context, components(), home.resolve("copies"), () -> 0, () -> null, PluginsState.empty());
+                time, handover, components(), home.resolve("copies"), () -> 0, () -> null, PluginsState.empty());
         deployment = new Deployment(context, home.resolve("deploy"), parts, () -> true);
         deployment.start();
         bundles = new NewBundles(context, parts);

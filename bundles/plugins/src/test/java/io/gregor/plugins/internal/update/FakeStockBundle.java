@@ -3,7 +3,7 @@ package io.gregor.plugins.internal.update;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.http.HttpListeners;
-import io.gregor.internal.plugin.NamedService;
+import io.gregor.shared.plugin.NamedService;
 import io.gregor.plugins.internal.deploy.StockBundles;
 import io.gregor.testing.Fake;
 import java.net.URI;
