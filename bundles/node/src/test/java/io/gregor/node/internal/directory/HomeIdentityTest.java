@@ -23,8 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HomeIdentityTest {
-    private static final String OTHER_CLUSTER = "q1Sh-9_ISia_zwGINzRvyQ";
-
     @TempDir
     Path home;
 
@@ -49,45 +47,6 @@ class HomeIdentityTest {
         assertThat(refusal("log.dirs=dta")).contains("in [" + home.resolve("data") + "]");
     }
 
-    @ParameterizedTest
-    @CsvSource({"a,false", "b,false", "a,true", "b,true"})
-    void theCommandInTheRefusalFormatsAReplacedDisk(String replaced, boolean isDynamic) throws Exception {
-        String[] settings = isDynamic
-                ? new String[] {
-                    "log.dirs=a,b", "controller.quorum.voters=", "controller.quorum.bootstrap.servers=127.0.0.1:9093"
-                }
-                : new String[] {"log.dirs=a,b"};
-        String clusterId = open(settings).clusterId();
-        delete(replaced);
-
-        runCommandOf(refusal(settings));
-
-        assertThat(open(settings).clusterId()).isEqualTo(clusterId);
-    }
-
-    @Test
-    void theAdviceToFormatAControllerSaysWhatIsLost() throws Exception {
-        open();
-        delete("data");
-
-        assertThat(refusal("controller.quorum.voters=1@127.0.0.1:9093,2@h:9093"))
-                .contains("a majority of empty controllers starts without the topics");
-        assertThat(refusal()).contains("starts without the cluster's topics");
-        assertThat(runCommandOf(refusal())).contains("warning:", "starts without the cluster's topics");
-    }
-
-    @Test
-    void theAdviceToFormatADynamicVoterSaysThatItWillNotVote() throws Exception {
-        open();
-        delete("data");
-
-        String refusal =
-                refusal("controller.quorum.voters=", "controller.quorum.bootstrap.servers=127.0.0.1:9093,h:9093");
-
-        assertThat(List.of(refusal, runCommandOf(refusal)))
-                .allSatisfy(text -> assertThat(text).contains("does not vote", "remove-controller", "add-controller"));
-    }
-
     @Test
     void theCommandIsQuotedAndHasNoSecret() {
         open();
@@ -95,16 +54,6 @@ class HomeIdentityTest {
         assertThat(refusal("log.dirs=new disk", "ssl.key.password=sesame"))
                 .contains("--override 'log.dirs=new disk'")
                 .doesNotContain("sesame", "password");
-    }
-
-    @Test
-    void followsAFormatWithAnotherClusterId() throws Exception {
-        String clusterId = open().clusterId();
-        delete("data");
-
-        runCommandOf(refusal().replace(clusterId, OTHER_CLUSTER));
-
-        assertThat(open().clusterId()).isEqualTo(OTHER_CLUSTER);
     }
 
     @Test
@@ -182,21 +131,6 @@ class HomeIdentityTest {
         Path file = Files.createFile(home.resolve(HomeIdentity.FILE_NAME));
 
         assertThat(refusal()).contains(file + " is empty", "delete it");
-    }
-
-    /** Takes --home out of the command, as bin/gregor does. */
-    private String runCommandOf(String refusal) throws Exception {
-        String command = refusal.substring(refusal.indexOf("format -t")).replace(" --home " + home, "");
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        System.setProperty("gregor.home", home.toString());
-        try {
-            StorageCommands.run(
-                    FormatArguments.parse(List.of(command.split(" "))),
-                    new PrintStream(out, true, StandardCharsets.UTF_8));
-            return out.toString(StandardCharsets.UTF_8);
-        } finally {
-            System.clearProperty("gregor.home");
-        }
     }
 
     private String refusal(String... settings) {

@@ -40,7 +40,6 @@ final class RequestPause {
     /** Notes what the node offers now. */
     RequestPause(NodeServices services) {
         this.services = services;
-        this.untakenBefore = services.handover().untaken();
         this.offered = services.offered();
         this.untakenBefore = services.handover().untaken();
     }
