@@ -64,7 +64,7 @@
     </encoder>
   </appender>
 
-  <!-- One line of JSON for each administrative request that changes something: see docs/operate/authorization.md. -->
+  <!-- One line of JSON for each administrative request that changes something: see docs/authorization.md. -->
   <appender name="AUDIT" class="ch.qos.logback.core.rolling.RollingFileAppender">
     <file>${gregor.logs}/gregor-audit.log</file>
     <rollingPolicy class="ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy">

@@ -142,7 +142,7 @@ open_jmx_port() {
       fail "$name=$port is in use; stop the process that listens there, or choose another port (environment)"
     fi
     options+=("$jmx.host=127.0.0.1" "$jmx.authenticate=false" "$jmx.ssl=false" -Djava.rmi.server.hostname=127.0.0.1)
-    note "$name=$port listens on 127.0.0.1 only, without a password; KAFKA_JMX_OPTS changes that, see docs/operate/run.md"
+    note "$name=$port listens on 127.0.0.1 only, without a password; KAFKA_JMX_OPTS changes that, see docs/start.md"
   fi
 }
 

@@ -47,7 +47,7 @@ class DeparturesPageTest {
     }
 
     private static List<String> named() throws IOException {
-        return NAME.matcher(Files.readString(ROOT.resolve("docs/internals/deletions.md")))
+        return NAME.matcher(Files.readString(ROOT.resolve("docs/departures.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

@@ -27,9 +27,9 @@ class DocsCodeTest {
 
     @Test
     void eachBlockIsFoundInItsFile() throws IOException {
-        List<Block> blocks = blocks(Files.readString(ROOT.resolve("docs/extend/write-a-plugin.md")));
+        List<Block> blocks = blocks(Files.readString(ROOT.resolve("docs/write-a-plugin.md")));
 
-        assertThat(blocks).as("blocks of code in docs/extend/write-a-plugin.md").hasSizeGreaterThan(5);
+        assertThat(blocks).as("blocks of code in docs/write-a-plugin.md").hasSizeGreaterThan(5);
         for (Block block : blocks) {
             List<String> file = lines(Files.readString(ROOT.resolve(block.source())));
             int from = 0;

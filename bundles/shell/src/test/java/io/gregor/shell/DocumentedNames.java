@@ -21,7 +21,7 @@ final class DocumentedNames {
             List<String> names = new ArrayList<>();
             new ObjectMapper().readTree(Json.of(table)).get(0).fieldNames().forEachRemaining(names::add);
             String start = "| `" + command + "` | ";
-            assertThat(Files.readAllLines(Path.of("../../docs/reference/shell.md")))
+            assertThat(Files.readAllLines(Path.of("../../docs/shell-json.md")))
                     .filteredOn(line -> line.startsWith(start))
                     .flatMap(line -> List.of(line.substring(start.length()).split("[ |]+")))
                     .containsExactlyInAnyOrderElementsOf(names);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints the table in docs/reference/limits.md. */
+/** Prints the table in docs/limits.md. */
 @EnabledIfSystemProperty(named = "gregor.it.growth", matches = "true")
 class GrowingLoadIT {
     private static final int PARTITIONS = Integer.getInteger("gregor.it.partitions", 20_000);

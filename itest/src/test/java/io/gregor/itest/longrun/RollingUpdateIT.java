@@ -50,7 +50,7 @@ class RollingUpdateIT {
             createTopics(cluster);
             try (DefaultClients clients = new DefaultClients(cluster.bootstrap(), directory)) {
                 if (replicas == 1) {
-                    // As docs/operate/upgrade.md advises: such a partition has no leader while its broker restarts.
+                    // As docs/upgrade.md advises: such a partition has no leader while its broker restarts.
                     clients.setKafkajsRetries(10);
                 }
                 clients.start();

@@ -22,11 +22,11 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the API table of {@code docs/reference/apis.md} with a running node, and writes the expected rows to
+ * Compares the API table of {@code docs/apis.md} with a running node, and writes the expected rows to
  * {@code target/apis.md}. {@code ApiRightsIT} checks the table's last column.
  */
 class ApisDocIT {
-    private static final Path DOC = Path.of("..", "docs", "reference", "apis.md");
+    private static final Path DOC = Path.of("..", "docs", "apis.md");
     private static final Path EXPECTED = Path.of("target", "apis.md");
     private static final String HEAD = "| key | API | versions | broker | controller |";
 
@@ -46,7 +46,7 @@ class ApisDocIT {
         Files.write(EXPECTED, expected);
 
         assertThat(rowsWithoutLastColumn(doc.substring(start)))
-                .as("docs/reference/apis.md; if the change is intended, take the rows of itest/target/apis.md")
+                .as("docs/apis.md; if the change is intended, take the rows of itest/target/apis.md")
                 .containsExactlyElementsOf(expected);
     }
 

@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The node prints the names that {@code docs/reference/shell.md} promises. */
+/** The node prints the names that {@code docs/shell-json.md} promises. */
 class ShellJsonIT {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `([a-z-]+:[a-z]+(?: KEY)?)([^`]*)` \\| ([\\w ]+) \\|$");
@@ -116,7 +116,7 @@ class ShellJsonIT {
     }
 
     private static List<MatchResult> rows() throws IOException {
-        return ROW.matcher(Files.readString(Path.of("../docs/reference/shell.md")))
+        return ROW.matcher(Files.readString(Path.of("../docs/shell-json.md")))
                 .results()
                 .toList();
     }

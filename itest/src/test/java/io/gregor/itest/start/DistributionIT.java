@@ -33,7 +33,7 @@ class DistributionIT {
         assertThat(new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
                 .map(entry ->
                         Path.of(name).relativize(Path.of(entry).normalize()).toString())
-                .contains("README.md", "docs/operate/run.md", "LICENSE", "NOTICE", "licenses/kafka-clients/NOTICE");
+                .contains("README.md", "docs/start.md", "LICENSE", "NOTICE", "licenses/kafka-clients/NOTICE");
     }
 
     @Test

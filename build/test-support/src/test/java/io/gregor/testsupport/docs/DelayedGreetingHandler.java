@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 
-/** The asynchronous handler of {@code docs/extend/write-a-plugin.md}. Shared: any thread. */
+/** The asynchronous handler of {@code docs/write-a-plugin.md}. Shared: any thread. */
 @Component
 @ServesApi(api_key = DelayedGreetingHandler.API_KEY, api_brief = true)
 final class DelayedGreetingHandler implements RequestHandler {

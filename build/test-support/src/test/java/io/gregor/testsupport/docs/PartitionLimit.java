@@ -5,7 +5,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.osgi.service.component.annotations.Component;
 
-/** The policy of {@code docs/extend/write-a-plugin.md}. Immutable. */
+/** The policy of {@code docs/write-a-plugin.md}. Immutable. */
 @Component
 public final class PartitionLimit implements CreateTopicPolicy {
     static final int LIMIT = 100;

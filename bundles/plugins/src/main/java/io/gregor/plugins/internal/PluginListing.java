@@ -27,7 +27,7 @@ import org.osgi.framework.ServiceReference;
  * thread writes.
  */
 final class PluginListing {
-    private static final String NOT_NAMED = "none: no setting names a class of this plugin (docs/operate/plugins.md)";
+    private static final String NOT_NAMED = "none: no setting names a class of this plugin (docs/kafka-plugins.md)";
     private static final String STOPPED = "its bundle was stopped by hand; start it, or deploy its jar again";
 
     private final RoleServingStates servingStates;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Owned by the thread of the changes. Adds, moves and removes listeners, as {@code docs/operate/change-settings.md} describes. */
+/** Owned by the thread of the changes. Adds, moves and removes listeners, as {@code docs/inter-broker.md} describes. */
 record ListenerChanges(Testbed testbed, Steps steps, Settings settings, Wiring wiring) {
     String addAndRemove() {
         settings.setOnAll(node -> listeners(node, wiring.interBroker, wiring.secure(node), Listener.EXTRA));

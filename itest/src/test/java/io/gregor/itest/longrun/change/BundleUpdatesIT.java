@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Owned by the test thread. Replaces each bundle of one node by a build of itself, under load, and prints the table of
- * {@code docs/operate/change-settings.md}. Runs only with a choice of rows, such as {@code -Dgregor.it.bundles=all}.
+ * {@code docs/live-change.md}. Runs only with a choice of rows, such as {@code -Dgregor.it.bundles=all}.
  */
 @EnabledIfSystemProperty(named = BundleUpdatesIT.BUNDLES, matches = ".*")
 class BundleUpdatesIT {

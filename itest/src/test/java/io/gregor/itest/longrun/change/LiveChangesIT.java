@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Owned by the test thread. Makes each live change on three nodes under load, and prints the table of
- * {@code docs/operate/change-settings.md}. Gregor must make each without harm; Kafka's results are only recorded. Runs only with a
+ * {@code docs/live-change.md}. Gregor must make each without harm; Kafka's results are only recorded. Runs only with a
  * choice of rows, such as {@code -Dgregor.it.changes=all}.
  */
 @EnabledIfSystemProperty(named = LiveChangesIT.CHANGES, matches = ".*")

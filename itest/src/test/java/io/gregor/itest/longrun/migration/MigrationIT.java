@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Owned by the test thread. Runs the code blocks of docs/operate/migrate.md under load. Runs only with
+ * Owned by the test thread. Runs the code blocks of docs/migrate.md under load. Runs only with
  * {@code -Dgregor.it.migration=plain} or {@code secured}.
  */
 @EnabledIfSystemProperty(named = MigrationIT.WALK, matches = ".*")

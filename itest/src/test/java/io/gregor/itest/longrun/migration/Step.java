@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Immutable. The sections of docs/operate/migrate.md that have a code block, in the order of the page. */
+/** Immutable. The sections of docs/migrate.md that have a code block, in the order of the page. */
 enum Step {
     SET_THE_VARIABLES,
     CHECK_EACH_NODE,
@@ -26,7 +26,7 @@ enum Step {
     /** Fails if the page has a block under another heading. */
     static List<Block> blocks() {
         List<Block> blocks = new ArrayList<>();
-        Matcher found = HEADING_OR_BLOCK.matcher(contentOf(new File("../docs/operate/migrate.md")));
+        Matcher found = HEADING_OR_BLOCK.matcher(contentOf(new File("../docs/migrate.md")));
         String heading = "";
         while (found.find()) {
             if (found.group(1) != null) {

@@ -1,2 +1,2 @@
-/** The long run that follows docs/operate/migrate.md from Kafka to Gregor and back. */
+/** The long run that follows docs/migrate.md from Kafka to Gregor and back. */
 package io.gregor.itest.longrun.migration;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ApiRightsIT {
     private static final Path FILES = Path.of("src/test/resources/rights");
-    private static final Path DOC = Path.of("..", "docs", "reference", "apis.md");
+    private static final Path DOC = Path.of("..", "docs", "apis.md");
     private static final Path EXPECTED = Path.of("target", "api-rights.md");
 
     @TempDir
@@ -88,14 +88,14 @@ class ApiRightsIT {
         Files.write(EXPECTED, expected);
 
         assertThat(RightsTable.documentedErrorRows(Files.readString(DOC)))
-                .as("docs/reference/apis.md; if the change is intended, take the last column of itest/target/api-rights.md")
+                .as("docs/apis.md; if the change is intended, take the last column of itest/target/api-rights.md")
                 .containsExactlyElementsOf(expected);
     }
 
     @Test
     void documentationShowsTheDifferencesFromKafka() throws IOException {
         assertThat(RightsTable.documentedDifferenceRows(Files.readString(DOC)))
-                .as("the differences for a user without rights in docs/reference/apis.md")
+                .as("the differences for a user without rights in docs/apis.md")
                 .containsExactlyElementsOf(RightsTable.differenceRows(kafka, here));
     }
 

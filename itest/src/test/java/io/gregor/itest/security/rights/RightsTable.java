@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The rows of {@code docs/reference/apis.md} that show what a user without rights gets in the newest versions. Stateless. */
+/** The rows of {@code docs/apis.md} that show what a user without rights gets in the newest versions. Stateless. */
 final class RightsTable {
     private static final String API_HEAD = "| key | API | versions | broker | controller | error without rights |";
     private static final String DIFFERENCES_HEAD = "| key | API | listener | Kafka | Gregor |";
@@ -57,7 +57,7 @@ final class RightsTable {
 
     private static List<String> rowsBelow(String head, String page) {
         int start = page.indexOf(head);
-        assertThat(start).as("the table %s in docs/reference/apis.md", head).isPositive();
+        assertThat(start).as("the table %s in docs/apis.md", head).isPositive();
         return page.substring(start)
                 .lines()
                 .skip(2)

@@ -19,7 +19,7 @@ import org.apache.kafka.server.config.ServerConfigs;
 
 /** What the clients of a node would notice, as far as its configuration and metadata show. Immutable. */
 final class ClientDifferences {
-    static final String MANUAL = " (docs/reference/apis.md#differences-from-kafka)";
+    static final String MANUAL = " (docs/apis.md#differences-from-kafka)";
 
     private ClientDifferences() {}
 
@@ -33,7 +33,7 @@ final class ClientDifferences {
                 .isBlank()) {
             findings.differs(
                     "while the authorizer is not ready, listeners are open with restricted access; Kafka keeps them closed",
-                    "do not take an open port for readiness (docs/operate/authorization.md)");
+                    "do not take an open port for readiness (docs/authorization.md)");
         }
         Set<String> hosts = image.acls().acls().values().stream()
                 .map(StandardAcl::host)
@@ -68,7 +68,7 @@ final class ClientDifferences {
     static void transactions(Findings findings) {
         findings.differs(
                 "transactions are in use: a quick broker exposes a rare race in Kafka's Java producer, which fails a commit",
-                "call flush() before commitTransaction() (docs/reference/apis.md#a-race-in-kafkas-producer)");
+                "call flush() before commitTransaction() (docs/apis.md#a-race-in-kafkas-producer)");
     }
 
     /** The move is a restart, and clients notice it where the other replicas are too few. */

@@ -43,7 +43,7 @@ final class FileDifferences {
                 .anyMatch(name -> !name.isBlank() && !PluginNeeds.isAvailable(name.strip()))) {
             findings.differs(
                     typed.describe(YAMMER_REPORTERS, "is ignored while no plugin has the class"),
-                    "copy the reporter's jars into a folder in deploy/ (docs/operate/plugins.md)");
+                    "copy the reporter's jars into a folder in deploy/ (docs/kafka-plugins.md)");
             rest = rest.without(YAMMER_REPORTERS::equals);
         }
         if (Boolean.parseBoolean(typed.values().getOrDefault(MIGRATION, "").strip())) {

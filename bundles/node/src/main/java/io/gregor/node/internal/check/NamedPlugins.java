@@ -26,7 +26,7 @@ final class NamedPlugins {
     private static final Pattern LOGIN_MODULE =
             Pattern.compile("(?im)(?:^|[{;])\\h*+(" + CLASS_NAME + ")\\s+(required|requisite|sufficient|optional)\\b");
     private static final Pattern SERVER_SECTION = Pattern.compile("(?s)KafkaServer\\s*\\{.*?(?:}\\s*;|\\z)");
-    private static final String MANUAL = " (docs/operate/plugins.md)";
+    private static final String MANUAL = " (docs/kafka-plugins.md)";
 
     private final Jars deployed;
     private final @Nullable Jars ofKafka;

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 record FormatAdvice(NodeConfig config, Settings settings) {
     static final String LOSS_OF_METADATA =
             "as the only voter, this node then starts without the cluster's topics, users"
-                    + " and ACLs, and nodes that have them refuse it; docs/operate/cluster.md says how to keep them";
+                    + " and ACLs, and nodes that have them refuse it; docs/controllers.md says how to keep them";
 
     static final String OBSERVER = "an observer that does not vote, until remove-controller has removed its previous"
             + " directory id and add-controller has added the new one; its start prints both commands";

@@ -69,7 +69,7 @@ record HomeIdentity(String clusterId, Map<Path, Uuid> directories) {
         Path temporary = home.resolve(FILE_NAME + ".tmp");
         try {
             try (OutputStream out = Files.newOutputStream(temporary)) {
-                properties.store(out, "The cluster of this home. Written by Gregor; see docs/operate/disks.md.");
+                properties.store(out, "The cluster of this home. Written by Gregor; see docs/log-directories.md.");
             }
             Utils.flushFileIfExists(temporary);
             Utils.atomicMoveWithFallback(temporary, home.resolve(FILE_NAME));

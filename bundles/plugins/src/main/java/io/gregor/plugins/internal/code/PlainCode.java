@@ -148,7 +148,7 @@ public final class PlainCode extends URLClassLoader implements PluginCode {
             if (OF_ENGINE.stream().anyMatch(name::startsWith) && missing.add(name)) {
                 LOGGER.warn(
                         "a plugin asks for a class that Kafka's libraries do not have: plugin={} class={} kafka={};"
-                                + " if it fails, see docs/operate/plugins.md#troubleshooting",
+                                + " if it fails, see docs/kafka-plugins.md#troubleshooting",
                         getName(),
                         name,
                         AppInfoParser.getVersion());

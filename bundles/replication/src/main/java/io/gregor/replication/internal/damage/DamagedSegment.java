@@ -15,7 +15,7 @@ final class DamagedSegment {
     private static final long MAX_TURN_MS = 300_000;
 
     private static final String REMEDY = "it heals itself once another replica has these offsets whole;"
-            + " docs/operate/recover.md has the other ways out, and what each of them loses";
+            + " docs/damage.md has the other ways out, and what each of them loses";
 
     private final PinnedSegment pinned;
     private final List<Damage> damages;
