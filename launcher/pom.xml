@@ -169,11 +169,6 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
-      <artifactId>shared</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gregor</groupId>
       <artifactId>node</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

@@ -1,12 +1,12 @@
 package io.gregor.plugins.internal;
 
-import io.gregor.internal.handover.Handover;
 import io.gregor.api.RequestHandler;
 import io.gregor.internal.change.Journal;
-import io.gregor.internal.resident.plugins.PluginsState;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.testing.Fake;
@@ -74,7 +74,14 @@ public final class FakeFramework {
     public FakeFramework(Path home) throws IOException {
         this.home = home;
         Path copies = Files.createDirectory(home.resolve("copies"));
-        parts = DeployerParts.of(time, new Handover(() -> false, context), runtime, copies, () -> 10_000, () -> null, PluginsState.empty());
+        parts = DeployerParts.of(
+                time,
+                new Handover(() -> false, context),
+                runtime,
+                copies,
+                () -> 10_000,
+                () -> null,
+                PluginsState.empty());
         parts.servingStates().add(Role.BROKER, new Dispatcher());
         parts.report().journal(Fake.of(Journal.class, (proxy, method, arguments) -> {
             journal.add(arguments[4] + " " + arguments[5]);

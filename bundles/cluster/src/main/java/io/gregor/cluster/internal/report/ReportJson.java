@@ -60,15 +60,16 @@ public final class ReportJson {
         List<JournalEntry> entries = new ArrayList<>();
         for (JsonNode line : read(json)) {
             entries.add(JournalSecrets.hiddenIn(new JournalEntry(
-                    line.path("number").asLong(),
-                    line.path("timeMs").asLong(),
-                    line.path("who").asText(),
-                    line.path("source").asText(),
-                    Scope.valueOf(line.path("scope").asText()),
-                    values(line.path("before")),
-                    values(line.path("after")),
-                    line.path("result").asText(),
-                    line.path("ofSettings").asBoolean()).withState(line.path("state").asText())));
+                            line.path("number").asLong(),
+                            line.path("timeMs").asLong(),
+                            line.path("who").asText(),
+                            line.path("source").asText(),
+                            Scope.valueOf(line.path("scope").asText()),
+                            values(line.path("before")),
+                            values(line.path("after")),
+                            line.path("result").asText(),
+                            line.path("ofSettings").asBoolean())
+                    .withState(line.path("state").asText())));
         }
         return entries;
     }

@@ -6,20 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.NodeFile;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HomeIdentityTest {

@@ -8,7 +8,6 @@ import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.code.BundleWeaving;
-import io.gregor.internal.handover.LastingServices;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PlainManifest;
 import io.gregor.plugins.internal.jar.RefusedChangeException;

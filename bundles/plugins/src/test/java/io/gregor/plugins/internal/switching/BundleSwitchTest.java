@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.switching;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.FakeFramework.Stub;
@@ -67,7 +68,8 @@ class BundleSwitchTest {
     @Test
     void refusesOneWhoseStartHangs() {
         fresh.onStart = mayReturn::await;
-        BundleInstaller impatient = new BundleInstaller(node.context, impatientCalls(), node.parts.state());
+        BundleInstaller impatient =
+                new BundleInstaller(new Handover(() -> false, node.context), impatientCalls(), node.parts.state());
 
         assertThatThrownBy(() -> with(impatient, node.parts.readinessCheck()).stage(next))
                 .isInstanceOf(RefusedChangeException.class)

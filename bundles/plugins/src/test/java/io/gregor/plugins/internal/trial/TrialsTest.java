@@ -107,8 +107,8 @@ class TrialsTest {
         BundleContext context = context();
         ServiceComponentRuntime runtime =
                 Fake.of(ServiceComponentRuntime.class, Map.of("getComponentDescriptionDTOs", List.of()));
-        DeployerParts parts =
-                DeployerParts.of(time(), new Handover(() -> false, context), runtime, home, () -> 0, () -> null, PluginsState.empty());
+        DeployerParts parts = DeployerParts.of(
+                time(), new Handover(() -> false, context), runtime, home, () -> 0, () -> null, PluginsState.empty());
         Deployment deployment = new Deployment(context, home.resolve("deploy"), parts, () -> true);
         deployment.start();
         return new Trials(deployment);

@@ -1,8 +1,8 @@
 package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.handover.Handover;
-import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.transport.RequestGate;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
