@@ -33,7 +33,8 @@ public final class GregorProcess implements AutoCloseable {
     public static final String SHORT_HEARTBEAT = "broker.heartbeat.interval.ms=500";
 
     /** The version of the distribution's bundles, without a qualifier. */
-    public static final String VERSION = System.getProperty("gregor.version", "").replace("-SNAPSHOT", "");
+    public static final String VERSION =
+            System.getProperty("gregor.version", "").replace("-SNAPSHOT", "");
 
     /** The assembled distribution. */
     public static final Path DISTRIBUTION = Path.of(System.getProperty("gregor.dist", "../launcher/target/gregor"));

@@ -70,7 +70,8 @@ class SourceRuleTest {
     }
 
     private static List<Path> sources() throws IOException {
-        List<Path> modules = new ArrayList<>(List.of(ROOT.resolve("launcher"), ROOT.resolve("shared"), ROOT.resolve("tools")));
+        List<Path> modules =
+                new ArrayList<>(List.of(ROOT.resolve("launcher"), ROOT.resolve("shared"), ROOT.resolve("tools")));
         try (Stream<Path> bundles = Files.list(ROOT.resolve("bundles"))) {
             bundles.filter(folder -> Files.exists(folder.resolve("pom.xml"))).forEach(modules::add);
         }

@@ -56,7 +56,8 @@ public record RunOptions(int repetitions, long seed, Map<Integer, String> progra
     }
 
     static IllegalArgumentException refused(String key, String value, String expected) {
-        return new IllegalArgumentException(key + "=" + value + " must be " + expected + "; see docs/reference/reliability.md");
+        return new IllegalArgumentException(
+                key + "=" + value + " must be " + expected + "; see docs/reference/reliability.md");
     }
 
     @Override

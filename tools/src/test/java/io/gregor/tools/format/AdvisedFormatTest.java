@@ -32,7 +32,9 @@ class AdvisedFormatTest {
 
     @BeforeEach
     void writeSettings() throws IOException {
-        Files.writeString(home.resolve("server.properties"), """
+        Files.writeString(
+                home.resolve("server.properties"),
+                """
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@127.0.0.1:9093
