@@ -5,4 +5,6 @@
   its reason in a comment above it: <suppress checks="FileLength" files="/Name\.java$"/>
 -->
 <suppressions>
+  <!-- It only makes the parts of replication and delegates to them. Its length is that of the interface Replicas. -->
+  <suppress checks="FileLength" files="/ReplicaManager\.java$"/>
 </suppressions>

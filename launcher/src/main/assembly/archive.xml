@@ -31,6 +31,7 @@
         <include>README.md</include>
         <include>SECURITY.md</include>
         <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>sbom.json</include>
       </includes>
     </fileSet>

@@ -42,6 +42,7 @@
         <include>README.md</include>
         <include>SECURITY.md</include>
         <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>docs/**</include>
       </includes>
     </fileSet>

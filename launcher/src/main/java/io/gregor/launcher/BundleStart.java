@@ -33,13 +33,9 @@ final class BundleStart {
     /**
      * Returns when the last start level is reached, or when the node has requested an exit.
      *
+     * @param services registers further services before the first bundle is installed
      * @throws StartRefusedException if a bundle cannot be installed
      */
-    void run(List<PlacedBundle> bundles) {
-        run(bundles, context -> {});
-    }
-
-    /** As {@link #run(List)}, with further services that are registered before the first bundle is installed. */
     void run(List<PlacedBundle> bundles, Consumer<BundleContext> services) {
         long beganNs = System.nanoTime();
         try {

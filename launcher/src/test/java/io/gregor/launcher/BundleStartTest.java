@@ -112,7 +112,7 @@ class BundleStartTest {
 
     @Test
     void restartableBundlesAndARequestedStopAreNoFailure() throws Exception {
-        start(jar("storage", 70), jar("handlers-data", 80));
+        start(jar("storage", 70), jar("handlers-data", 80, Map.of("Gregor-Update", "side-by-side")));
 
         bundle("handlers-data").update();
         shutdown.run(false);
@@ -182,7 +182,8 @@ class BundleStartTest {
         StartArguments arguments = StartArguments.parse(List.of(), home, home);
         framework = new FrameworkFactory().newFramework(FrameworkProperties.of(arguments, home, false));
         shutdown = new FrameworkShutdown(framework, HomeLock.take(home), LIMIT);
-        new BundleStart(framework, new ExitRequest(reasons::add, status -> shutdown.run(true))).run(List.of(bundles));
+        new BundleStart(framework, new ExitRequest(reasons::add, status -> shutdown.run(true)))
+                .run(List.of(bundles), context -> {});
     }
 
     private String awaitEnd() {

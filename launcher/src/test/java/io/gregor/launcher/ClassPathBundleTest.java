@@ -61,7 +61,7 @@ class ClassPathBundleTest {
                 FrameworkProperties.of(StartArguments.parse(List.of(), home, home), home, false),
                 new ClassPathBundle.Connector(bundles));
         shutdown = new FrameworkShutdown(framework, HomeLock.take(home), Duration.ofSeconds(60));
-        new BundleStart(framework, new ExitRequest(reason -> {}, status -> {})).run(bundles);
+        new BundleStart(framework, new ExitRequest(reason -> {}, status -> {})).run(bundles, context -> {});
         return framework.getBundleContext().getBundle(1);
     }
 }

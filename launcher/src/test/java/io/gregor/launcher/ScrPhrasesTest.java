@@ -77,7 +77,8 @@ class ScrPhrasesTest {
         Framework framework = new FrameworkFactory().newFramework(FrameworkProperties.of(arguments, home, false));
         shutdown = new FrameworkShutdown(framework, HomeLock.take(home), LIMIT);
 
-        new BundleStart(framework, new ExitRequest(reasons::add, status -> shutdown.run(true))).run(bundles);
+        new BundleStart(framework, new ExitRequest(reasons::add, status -> shutdown.run(true)))
+                .run(bundles, context -> {});
 
         await("the end after: " + phrase).atMost(LIMIT).until(() -> framework.getState() == Bundle.RESOLVED);
         assertThat(reasons).singleElement().asString().contains("cannot start", reason);

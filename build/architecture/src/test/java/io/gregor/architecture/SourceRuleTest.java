@@ -43,10 +43,15 @@ class SourceRuleTest {
             }
         }
 
-        assertThat(Files.readAllLines(Path.of("src/test/resources/released-loggers.txt")))
+        List<String> listed = Files.readAllLines(Path.of("src/test/resources/released-loggers.txt"));
+        assertThat(listed)
                 .isNotEmpty()
                 .filteredOn(released -> !loggers.contains(released))
                 .as("lost loggers; a class that is renamed or moved passes its released name to getLogger")
+                .isEmpty();
+        assertThat(loggers)
+                .filteredOn(logger -> !listed.contains(logger))
+                .as("new loggers; add them to released-loggers.txt")
                 .isEmpty();
     }
 

@@ -22,6 +22,7 @@ import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.registration.AdvertisedListeners;
+import io.gregor.shared.registration.Reregistration;
 import io.gregor.shared.services.DeferredRegistration;
 import java.net.UnknownHostException;
 import java.util.Collection;
@@ -35,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.BrokerRegistration;
@@ -200,7 +201,7 @@ public final class Registration {
     /** Starts to register, or continues the registration of a predecessor. */
     @Activate
     void start() throws UnknownHostException {
-        updateChannelListeners();
+        channel.listeners(AdvertisedListeners.of(advertised(), Optional.empty()));
         slot.left().ifPresentOrElse(left -> resume(), this::register);
         slot.taken();
         metrics.newGauge(STATE_GAUGE, () -> lifecycle.state().value());
@@ -342,26 +343,13 @@ public final class Registration {
         caughtUp.completeExceptionally(fault);
     }
 
-    private void updateChannelListeners() throws UnknownHostException {
-        BoundListeners latest = Objects.requireNonNull(bound, "the reference is mandatory");
-        channel.listeners(AdvertisedListeners.of(latest.advertised(), Optional.empty()));
+    private List<Endpoint> advertised() {
+        return Objects.requireNonNull(bound, "the reference is mandatory").advertised();
     }
 
     /** Registers listeners that have changed since the last registration, including while the first was in flight. */
     private void catchUpWithListeners() {
-        try {
-            updateChannelListeners();
-        } catch (KafkaException | UnknownHostException refused) {
-            LOGGER.error("changed listeners cannot be registered", refused);
-            return;
-        }
-        if (channel.isOutdated()) {
-            var unused = channel.amend().whenComplete((done, fault) -> {
-                if (fault != null) {
-                    LOGGER.error("changed listeners could not be registered: listeners={}", channel.listeners(), fault);
-                }
-            });
-        }
+        Reregistration.catchUp(channel, advertised(), Optional.empty(), LOGGER);
     }
 
     private void keepEpoch() {

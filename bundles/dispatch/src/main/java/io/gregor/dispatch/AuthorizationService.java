@@ -33,7 +33,7 @@ public final class AuthorizationService {
     @Activate
     public AuthorizationService(
             Map<String, Object> properties, @Reference Handover handover, @Reference AuthorizerServices authorizers) {
-        Role role = Role.of(String.valueOf(properties.get(Role.PROPERTY)));
+        Role role = Role.of(properties);
         Authorization own = new RoleAuthorization(authorizers::current);
         slot = handover.slot(AuthorizationState.class, role);
         lasting = handover.services("authorization/" + role.property());

@@ -75,7 +75,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
         this.services = new ServiceRegistrations(bundles);
         this.context = bundles;
         Bundle system = bundles.getBundle(Constants.SYSTEM_BUNDLE_ID);
-        Role role = Role.of(String.valueOf(properties.get(Role.PROPERTY)));
+        Role role = Role.of(properties);
         BundleContext lasting = handover.lasting();
         parts = RoleParts.of(
                 new RoleContext(role, config, handlers.threads()),

@@ -26,23 +26,13 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
         configurationPolicy = ConfigurationPolicy.REQUIRE,
         service = LateVerification.class)
 public final class LateVerification implements TransactionVerification {
-    private volatile @Nullable TransactionVerification current;
 
     @Reference(
             target = "(role=broker)",
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
-    void bind(TransactionVerification verification) {
-        current = verification;
-    }
-
-    /** Keeps the current service if it has already replaced the one being unbound. */
-    void unbind(TransactionVerification verification) {
-        if (current == verification) {
-            current = null;
-        }
-    }
+    volatile @Nullable TransactionVerification current;
 
     @Override
     public CompletableFuture<Verified> verify(

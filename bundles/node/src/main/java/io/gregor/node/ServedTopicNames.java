@@ -16,18 +16,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  */
 @Component
 public final class ServedTopicNames implements TopicNames {
-    private volatile @Nullable ServedMetadata metadata;
 
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    void bindMetadata(ServedMetadata served) {
-        metadata = served;
-    }
-
-    void unbindMetadata(ServedMetadata served) {
-        if (metadata == served) {
-            metadata = null;
-        }
-    }
+    volatile @Nullable ServedMetadata metadata;
 
     @Override
     public Optional<String> name(Uuid topicId) {

@@ -65,7 +65,9 @@ public final class StartupBanner {
         Object started = config.getKey().get(NodeStart.STARTED_NS);
         startedNs = started instanceof Long ns ? ns : System.nanoTime();
         hasConsole = !"false".equals(context.getProperty("gregor.console"));
-        String distribution = context.getProperty("gregor.dist");
+        // The copy that an update leaves in the home has no tools.
+        String installed = context.getProperty("gregor.installed");
+        String distribution = installed == null ? context.getProperty("gregor.dist") : installed;
         text = new StartupBannerText(this.config, identity, Path.of(distribution == null ? "" : distribution));
     }
 
@@ -80,33 +82,29 @@ public final class StartupBanner {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void bindReady(ListenersOpen latch, Map<String, Object> properties) {
         synchronized (lock) {
-            ready.add(role(properties));
+            ready.add(Role.of(properties));
         }
         printWhenReady();
     }
 
     void unbindReady(ListenersOpen latch, Map<String, Object> properties) {
         synchronized (lock) {
-            ready.remove(role(properties));
+            ready.remove(Role.of(properties));
         }
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void bindBound(BoundListeners listeners, Map<String, Object> properties) {
         synchronized (lock) {
-            bound.put(role(properties), listeners);
+            bound.put(Role.of(properties), listeners);
         }
         printWhenReady();
     }
 
     void unbindBound(BoundListeners listeners, Map<String, Object> properties) {
         synchronized (lock) {
-            bound.remove(role(properties), listeners);
+            bound.remove(Role.of(properties), listeners);
         }
-    }
-
-    private static Role role(Map<String, Object> properties) {
-        return Role.of(String.valueOf(properties.get(Role.PROPERTY)));
     }
 
     private void printWhenReady() {

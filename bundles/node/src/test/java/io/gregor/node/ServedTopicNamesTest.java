@@ -29,7 +29,7 @@ class ServedTopicNamesTest {
 
     @Test
     void knowsTheTopicsThatTheBrokerServes() {
-        names.bindMetadata(metadata);
+        names.metadata = metadata;
 
         assertThat(names.name(ORDERS)).contains("orders");
         assertThat(names.name(new Uuid(2, 2))).isEmpty();
@@ -37,9 +37,9 @@ class ServedTopicNamesTest {
 
     @Test
     void forgetsThemWithTheMetadata() {
-        names.bindMetadata(metadata);
+        names.metadata = metadata;
 
-        names.unbindMetadata(metadata);
+        names.metadata = null;
 
         assertThat(names.name(ORDERS)).isEmpty();
     }

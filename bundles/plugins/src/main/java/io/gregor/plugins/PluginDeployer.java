@@ -28,8 +28,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.felix.fileinstall.ArtifactInstaller;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -65,11 +63,16 @@ public final class PluginDeployer implements Deployer.Host {
     private final DeployedBundles deployed;
     private final Path directory;
     private final Deployer deployer;
-    private final Set<RoleReady> ready = ConcurrentHashMap.newKeySet();
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<RoleReady> ready = List.of();
+
     private final FrameworkListener onStarted = this::frameworkChanged;
     private final SynchronousBundleListener onStopping = this::bundleChanged;
     private volatile @Nullable NodeConfig config;
-    private volatile @Nullable LiveConfig liveConfig;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LiveConfig liveConfig;
 
     private final ServiceRegistrations services;
     private final LastingServices lasting;
@@ -168,12 +171,12 @@ public final class PluginDeployer implements Deployer.Host {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void bindServing(ServingBundles serving, Map<String, Object> properties) {
-        deployer.servingStates().add(role(properties), serving);
+        deployer.servingStates().add(Role.of(properties), serving);
         deployer.wakeup();
     }
 
     void unbindServing(ServingBundles serving, Map<String, Object> properties) {
-        deployer.servingStates().remove(role(properties), serving);
+        deployer.servingStates().remove(Role.of(properties), serving);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -194,19 +197,6 @@ public final class PluginDeployer implements Deployer.Host {
         deployer.servingStates().remove(use);
     }
 
-    private static Role role(Map<String, Object> properties) {
-        return Role.of(String.valueOf(properties.get(Role.PROPERTY)));
-    }
-
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void bindReady(RoleReady role) {
-        ready.add(role);
-    }
-
-    void unbindReady(RoleReady role) {
-        ready.remove(role);
-    }
-
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindConfig(NodeConfig bound) {
         config = bound;
@@ -214,15 +204,6 @@ public final class PluginDeployer implements Deployer.Host {
     }
 
     void unbindConfig(NodeConfig gone) {}
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    void bindLiveConfig(LiveConfig bound) {
-        liveConfig = bound;
-    }
-
-    void unbindLiveConfig(LiveConfig gone) {
-        liveConfig = null;
-    }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindJournal(Journal journal) {

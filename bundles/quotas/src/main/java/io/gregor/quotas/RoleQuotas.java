@@ -70,7 +70,7 @@ public final class RoleQuotas {
             @Reference NodeFaults faults,
             @Reference HeapShares shares,
             @Reference Metrics metrics) {
-        this.role = Role.of(String.valueOf(properties.get(Role.PROPERTY)));
+        this.role = Role.of(properties);
         this.services = new ServiceRegistrations(context, role);
         this.config = config;
         this.identity = identity;

@@ -13,12 +13,11 @@ import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.producer.EarlyExpiry;
 import io.gregor.replication.internal.producer.ProducerBudget;
 import io.gregor.replication.internal.producer.ProducerLimitMetrics;
+import io.gregor.shared.jmx.PlatformBeans;
 import io.gregor.shared.services.ServiceRegistrations;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import javax.management.JMException;
-import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
 import org.apache.kafka.common.metrics.JmxReporter;
@@ -39,7 +38,6 @@ public final class BrokerProducerLimit {
     private static final String BEAN = "io.gregor:type=ProducerLimit";
     private static final long UPKEEP_INTERVAL_MS = 5_000;
 
-    private final MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
     private final ServiceRegistrations services;
     private final List<ScheduledFuture<?>> tasks;
 
@@ -64,8 +62,7 @@ public final class BrokerProducerLimit {
                 new ProducerBudget(logs.manager(), Runtime.getRuntime().maxMemory(), Time.SYSTEM);
         budget.limit(node.values().getInt(PRODUCER_ENTRIES_MAX_CONFIG));
         if (JmxReporter.compilePredicate(node.values().originals()).test(BEAN)) {
-            removeBean();
-            beans.registerMBean(new StandardMBean(budget, ProducerLimitMetrics.class), new ObjectName(BEAN));
+            PlatformBeans.replace(new ObjectName(BEAN), new StandardMBean(budget, ProducerLimitMetrics.class));
         }
         this.tasks = List.of(
                 schedule(logs, "producer-accounts", budget::settle),
@@ -83,13 +80,6 @@ public final class BrokerProducerLimit {
     public void close() throws JMException {
         services.close();
         tasks.forEach(task -> task.cancel(false));
-        removeBean();
-    }
-
-    private void removeBean() throws JMException {
-        ObjectName name = new ObjectName(BEAN);
-        if (beans.isRegistered(name)) {
-            beans.unregisterMBean(name);
-        }
+        PlatformBeans.remove(new ObjectName(BEAN));
     }
 }

@@ -10,6 +10,7 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.PluginText;
 import io.gregor.shell.internal.ProgressWaiter;
@@ -140,11 +141,6 @@ public final class PluginCommands implements CommandSet {
     }
 
     private Plugins present() {
-        Plugins now = plugins;
-        if (now == null) {
-            throw new IllegalArgumentException(
-                    "there are no plugins yet: the node is still starting or stops, node:show shows which");
-        }
-        return now;
+        return LateServices.require(plugins, "there are no plugins yet");
     }
 }

@@ -2,13 +2,13 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.ConfigReload;
 import io.gregor.internal.change.ConfigReload.Result;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
-import io.gregor.shell.internal.output.Printable;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;

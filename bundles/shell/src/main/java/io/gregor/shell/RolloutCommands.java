@@ -2,14 +2,15 @@ package io.gregor.shell;
 
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.internal.rollout.Rollouts;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.TrialTerms;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
-import io.gregor.shell.internal.output.Printable;
 import io.gregor.shell.internal.output.Table;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,11 +98,6 @@ public final class RolloutCommands implements CommandSet {
     }
 
     private Rollouts present() {
-        Rollouts now = rollouts;
-        if (now == null) {
-            throw new IllegalArgumentException(
-                    "there are no rollouts yet: the node is still starting or stops, node:show shows which");
-        }
-        return now;
+        return LateServices.require(rollouts, "there are no rollouts yet");
     }
 }

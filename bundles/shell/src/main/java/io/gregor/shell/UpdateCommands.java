@@ -10,9 +10,11 @@ import io.gregor.internal.plugin.Updates.Status;
 import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.TrialTerms;
@@ -20,7 +22,6 @@ import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
-import io.gregor.shell.internal.output.Printable;
 import io.gregor.shell.internal.output.Table;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -138,12 +139,7 @@ public final class UpdateCommands implements CommandSet {
     }
 
     private ClusterUpdates cluster() {
-        ClusterUpdates now = cluster;
-        if (now == null) {
-            throw new IllegalArgumentException(
-                    "other nodes cannot be called yet: the node is still starting or stops, node:show shows which");
-        }
-        return now;
+        return LateServices.require(cluster, "other nodes cannot be called yet");
     }
 
     private static RolloutTerms terms(CommandSession session, ParsedArguments words) {

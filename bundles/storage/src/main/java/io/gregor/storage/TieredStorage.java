@@ -15,6 +15,7 @@ import io.gregor.internal.storage.Logs;
 import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.shared.fault.Causes;
 import io.gregor.shared.services.DeferredRegistration;
 import io.gregor.storage.internal.RemoteLogStore;
 import java.io.IOException;
@@ -204,10 +205,7 @@ public final class TieredStorage {
     }
 
     private static String reason(Throwable fault) {
-        Throwable root = fault;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = Causes.root(fault);
         return root.getMessage() == null ? root.toString() : root.getMessage();
     }
 }

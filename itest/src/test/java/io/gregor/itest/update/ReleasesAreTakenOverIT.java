@@ -142,6 +142,10 @@ class ReleasesAreTakenOverIT {
             assertThat(succeed(node, "update:show"))
                     .containsPattern("running +9.0.1 in " + home.toRealPath().resolve("updates"))
                     .contains(" in " + GregorProcess.DISTRIBUTION.toRealPath());
+            await().untilAsserted(() -> assertThat(node.output())
+                    .as("the banner's commands, for which the copy in updates/ has no tools")
+                    .contains("bin/gregor shell")
+                    .doesNotContainPattern("/updates/\\S*/bin/gregor"));
             succeed(node, "update:undo --for 100ms");
             assertThat(succeed(node, "handler:list api=Produce")).doesNotContain("9.0.1");
             succeed(node, "update:apply " + archive + " --for 100ms");

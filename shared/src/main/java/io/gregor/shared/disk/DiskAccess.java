@@ -1,6 +1,7 @@
 package io.gregor.shared.disk;
 
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.shared.fault.Causes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -18,10 +19,9 @@ import org.slf4j.LoggerFactory;
  * another user. The checks throw {@link StorageFaultException}. Immutable. Any thread that may block may call it.
  */
 public final class DiskAccess {
-    private static final Logger LOGGER = LoggerFactory.getLogger(DiskAccess.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.internal.storage.DiskAccess");
     private static final String PROBE = ".write-check";
     private static final int PROBE_BYTES = 64 * 1024;
-    private static final int DEEPEST_CAUSE = 20;
     private static final Pattern SEGMENT_FILE = Pattern.compile(".*\\.(log|index|timeindex|txnindex)");
     private static final Pattern NAMED_BY_OFFSET = Pattern.compile("\\d+\\..*");
 
@@ -80,13 +80,13 @@ public final class DiskAccess {
         LOGGER.debug("storage fault: path={}", path, fault);
         return diagnose(path, fault)
                 .orElseGet(() -> new StorageFaultException("storage cannot be used: path=" + path + " reason="
-                        + rootCause(fault).toString().replaceAll("\\p{Cntrl}+", " ")
+                        + Causes.root(fault).toString().replaceAll("\\p{Cntrl}+", " ")
                         + ": check the disk and its mount, or restore the files from a backup"));
     }
 
     /** Returns the explanation of a fault if its cause is a known one. */
     public static Optional<StorageFaultException> diagnose(Path path, Throwable fault) {
-        Throwable cause = rootCause(fault);
+        Throwable cause = Causes.root(fault);
         String reason = String.valueOf(cause.getMessage());
         if (cause instanceof StorageFaultException explained) {
             return Optional.of(explained);
@@ -111,14 +111,6 @@ public final class DiskAccess {
     /** A full disk also appears as an {@link InternalError} of a mapped index, which does not name the cause. */
     private static boolean isFull(File file) {
         return file.getTotalSpace() > 0 && file.getUsableSpace() < PROBE_BYTES;
-    }
-
-    private static Throwable rootCause(Throwable fault) {
-        Throwable root = fault;
-        for (int depth = 0; root.getCause() != null && depth < DEEPEST_CAUSE; depth++) {
-            root = root.getCause();
-        }
-        return root;
     }
 
     /** For a path that could not be created, names the directory that refused it. */

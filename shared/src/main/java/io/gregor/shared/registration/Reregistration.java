@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.metadata.ListenerInfo;
+import org.slf4j.Logger;
 
 /**
  * Registers a node again when its listeners change, one change at a time. Undoes a change that the controller refuses
@@ -91,5 +93,23 @@ public final class Reregistration implements ListenerRegistrar {
                 "listeners=" + wanted.listeners().values() + " were not in the metadata of this node in timeoutMs="
                         + TIMEOUT_MS + ": check that there is an active controller",
                 fault);
+    }
+
+    /** Registers listeners that were bound without a call of {@link #register}, if they differ. Logs a failure. */
+    public static void catchUp(
+            RegistrationChannel channel, List<Endpoint> advertised, Optional<String> first, Logger logger) {
+        try {
+            channel.listeners(AdvertisedListeners.of(advertised, first));
+        } catch (KafkaException | UnknownHostException refused) {
+            logger.error("changed listeners cannot be registered", refused);
+            return;
+        }
+        if (channel.isOutdated()) {
+            var unused = channel.amend().whenComplete((done, fault) -> {
+                if (fault != null) {
+                    logger.error("changed listeners could not be registered: listeners={}", channel.listeners(), fault);
+                }
+            });
+        }
     }
 }

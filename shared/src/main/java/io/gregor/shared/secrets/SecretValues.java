@@ -1,7 +1,7 @@
 package io.gregor.shared.secrets;
 
 import io.gregor.internal.node.NodeConfig;
-import java.util.ArrayList;
+import io.gregor.shared.fault.Causes;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,6 @@ public final class SecretValues {
 
     private static final int SHORTEST = 4;
     private static final int LONG = 8;
-    private static final int DEEPEST_CAUSE = 20;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s;\"'=]+");
     private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s,:/@]+");
     private static final Pattern PUBLIC_OPTION = Pattern.compile("username|principal|servicename|keytab|clientid|scope"
@@ -145,7 +144,7 @@ public final class SecretValues {
 
     /** Returns the exception for logging: itself, or a redacted copy if it or one of its causes contains a secret. */
     public Throwable hiddenIn(Throwable fault) {
-        boolean isToBeHidden = chain(fault).stream().anyMatch(one -> {
+        boolean isToBeHidden = Causes.chain(fault).stream().anyMatch(one -> {
             String description = one.toString();
             return !hiddenIn(description).equals(description);
         });
@@ -162,14 +161,6 @@ public final class SecretValues {
             }
             throw fault instanceof ConfigException ? new ConfigException(redacted.getMessage()) : redacted;
         }
-    }
-
-    private static List<Throwable> chain(Throwable fault) {
-        List<Throwable> chain = new ArrayList<>();
-        for (Throwable one = fault; one != null && chain.size() < DEEPEST_CAUSE; one = one.getCause()) {
-            chain.add(one);
-        }
-        return chain;
     }
 
     private static void add(Set<String> secrets, String key, String value) {
@@ -220,7 +211,7 @@ public final class SecretValues {
 
         private static @Nullable Throwable cause(SecretValues secrets, Throwable fault, int depth) {
             Throwable cause = fault.getCause();
-            return cause == null || depth == DEEPEST_CAUSE ? null : new RedactedException(secrets, cause, depth + 1);
+            return cause == null || depth == Causes.MAX_DEPTH ? null : new RedactedException(secrets, cause, depth + 1);
         }
 
         /** Starts with the class name of the original exception. */

@@ -1,6 +1,7 @@
 package io.gregor.tools.check;
 
 import io.gregor.node.internal.config.Settings;
+import io.gregor.shared.fault.Causes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,10 +43,7 @@ final class RunningCluster {
                         "name a broker of this node's cluster");
             }
         } catch (ExecutionException | KafkaException fault) {
-            Throwable cause = fault;
-            while (cause.getCause() != null) {
-                cause = cause.getCause();
-            }
+            Throwable cause = Causes.root(fault);
             // What Kafka quotes from a JAAS configuration may be part of a password.
             findings.failed(
                     subject + " cannot be asked: " + findings.reason(cause).replaceAll("'[^']*'", "'...'"),

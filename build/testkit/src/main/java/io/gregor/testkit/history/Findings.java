@@ -1,5 +1,6 @@
 package io.gregor.testkit.history;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -15,6 +16,7 @@ public final class Findings {
         this.examples = examples;
     }
 
+    @FormatMethod
     public synchronized void add(Check check, String evidence, Object... arguments) {
         if (counts.merge(check, 1L, Long::sum) <= EXAMPLES) {
             examples.accept(check.label(), evidence.formatted(arguments));

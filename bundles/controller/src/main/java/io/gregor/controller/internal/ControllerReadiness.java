@@ -2,8 +2,8 @@ package io.gregor.controller.internal;
 
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
+import io.gregor.shared.services.PropertyValues;
 import io.gregor.shared.services.ServiceRegistrations;
-import java.lang.reflect.Array;
 import java.util.EnumSet;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -81,12 +81,8 @@ public final class ControllerReadiness implements AutoCloseable {
 
     private synchronized boolean isLastMissing(@Nullable Object apiKeys) {
         boolean wasMissing = false;
-        if (apiKeys instanceof Number key) {
-            wasMissing = ApiKeys.hasId(key.intValue()) && missing.remove(ApiKeys.forId(key.intValue()));
-        } else if (apiKeys != null && apiKeys.getClass().isArray()) {
-            for (int i = 0; i < Array.getLength(apiKeys); i++) {
-                wasMissing |= isLastMissing(Array.get(apiKeys, i));
-            }
+        for (int key : PropertyValues.numbers(apiKeys)) {
+            wasMissing |= ApiKeys.hasId(key) && missing.remove(ApiKeys.forId(key));
         }
         LOGGER.debug("handler was registered: apiKeys={} missing={}", apiKeys, missing);
         return wasMissing && missing.isEmpty() && !isClosed;

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Endpoint;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ControllerRegistrationRequest;
@@ -110,19 +109,7 @@ final class ControllerRegistrar implements AutoCloseable {
 
     /** Registers changed listeners, unless the listener registrar has already done so. */
     void bound(List<Endpoint> advertised) {
-        try {
-            channel.listeners(AdvertisedListeners.of(advertised, first));
-        } catch (KafkaException | UnknownHostException refused) {
-            LOGGER.error("changed listeners cannot be registered", refused);
-            return;
-        }
-        if (channel.isOutdated()) {
-            var unused = channel.amend().whenComplete((done, fault) -> {
-                if (fault != null) {
-                    LOGGER.error("changed listeners could not be registered: listeners={}", channel.listeners(), fault);
-                }
-            });
-        }
+        Reregistration.catchUp(channel, advertised, first, LOGGER);
     }
 
     /** Unregisters the ListenerRegistrar service. */

@@ -2,7 +2,6 @@ package io.gregor.handlers.admin;
 
 import io.gregor.internal.change.NodeReconfigurable;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -11,16 +10,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** The keys that can change while the node runs: those that a {@link NodeReconfigurable} owns. Shared: any thread. */
 @Component(service = LiveKeys.class)
 public final class LiveKeys {
-    private final List<NodeReconfigurable> parts = new CopyOnWriteArrayList<>();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void bindPart(NodeReconfigurable part) {
-        parts.add(part);
-    }
-
-    void unbindPart(NodeReconfigurable part) {
-        parts.remove(part);
-    }
+    volatile List<NodeReconfigurable> parts = List.of();
 
     /** Whether a change of a key takes effect on this node now. */
     boolean contain(String key) {

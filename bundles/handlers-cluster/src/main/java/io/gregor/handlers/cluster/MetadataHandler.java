@@ -42,7 +42,14 @@ public final class MetadataHandler implements InlineHandler {
     private final Authorization authorization;
     private final NodeIdentity identity;
     private final boolean autoCreate;
-    private volatile @Nullable AutoTopicCreation autoTopics;
+
+    /** Binds the service that auto-creates missing topics. */
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable AutoTopicCreation autoTopics;
+
     private volatile @Nullable MetadataResponseCache currentCache;
 
     /** Nothing is built before the first request. */
@@ -56,21 +63,6 @@ public final class MetadataHandler implements InlineHandler {
         this.authorization = authorization;
         this.identity = identity;
         this.autoCreate = config.values().getBoolean(ServerLogConfigs.AUTO_CREATE_TOPICS_ENABLE_CONFIG);
-    }
-
-    /** Binds the service that auto-creates missing topics. */
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    void bindAutoTopics(AutoTopicCreation bound) {
-        autoTopics = bound;
-    }
-
-    void unbindAutoTopics(AutoTopicCreation left) {
-        if (autoTopics == left) {
-            autoTopics = null;
-        }
     }
 
     @Override

@@ -220,7 +220,7 @@ class MetadataHandlerTest {
                 authorization,
                 FakeNodeConfig.of(Map.of("auto.create.topics.enable", autoCreate)),
                 FakeNodeConfig.IDENTITY);
-        made.bindAutoTopics(new Creation(created));
+        made.autoTopics = new Creation(created);
         return made;
     }
 

@@ -4,12 +4,11 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.groups.internal.RebalanceProtocol;
+import io.gregor.handlers.groups.internal.SubscribedTopics;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.request.AsyncResponses;
-import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -50,22 +49,11 @@ public final class ConsumerGroupHeartbeatHandler implements RequestHandler {
             request.respondError(Errors.UNSUPPORTED_VERSION.exception());
         } else if (!authorization.isAllowed(context, AclOperation.READ, ResourceType.GROUP, data.groupId())) {
             request.respondError(Errors.GROUP_AUTHORIZATION_FAILED.exception());
-        } else if (!mayDescribe(context, data.subscribedTopicNames())) {
+        } else if (!SubscribedTopics.areAllowed(authorization, context, data.subscribedTopicNames())) {
             request.respond(
                     new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
         } else {
             AsyncResponses.sendMessage(request, coordinator.consumerGroupHeartbeat(context, data));
         }
-    }
-
-    /** {@code topics} is null if the heartbeat does not change the subscription. */
-    private boolean mayDescribe(RequestContext context, List<String> topics) {
-        if (topics == null || topics.isEmpty()) {
-            return true;
-        }
-        Set<String> subscribed = Set.copyOf(topics);
-        return authorization
-                .allowed(context, AclOperation.DESCRIBE, ResourceType.TOPIC, subscribed, name -> name)
-                .containsAll(subscribed);
     }
 }

@@ -4,11 +4,10 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.groups.internal.RebalanceProtocol;
+import io.gregor.handlers.groups.internal.SubscribedTopics;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.shared.request.AsyncResponses;
-import java.util.List;
-import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -53,7 +52,7 @@ public final class ShareGroupHeartbeatHandler implements RequestHandler {
             request.respondError(Errors.GROUP_AUTHORIZATION_FAILED.exception());
         } else if (!isValid(data.memberId())) {
             request.respondError(Errors.INVALID_REQUEST.exception("Invalid member id in the request."));
-        } else if (!mayDescribe(context, data.subscribedTopicNames())) {
+        } else if (!SubscribedTopics.areAllowed(authorization, context, data.subscribedTopicNames())) {
             request.respond(
                     new ShareGroupHeartbeatResponseData().setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
         } else {
@@ -63,16 +62,5 @@ public final class ShareGroupHeartbeatHandler implements RequestHandler {
 
     private static boolean isValid(String memberId) {
         return !memberId.isEmpty() && memberId.length() <= MEMBER_ID_MAX_LENGTH;
-    }
-
-    /** {@code topics} is null if the heartbeat does not change the subscription. */
-    private boolean mayDescribe(RequestContext context, List<String> topics) {
-        if (topics == null || topics.isEmpty()) {
-            return true;
-        }
-        Set<String> subscribed = Set.copyOf(topics);
-        return authorization
-                .allowed(context, AclOperation.DESCRIBE, ResourceType.TOPIC, subscribed, name -> name)
-                .containsAll(subscribed);
     }
 }

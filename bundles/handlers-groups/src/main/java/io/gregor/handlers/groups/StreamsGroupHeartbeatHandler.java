@@ -5,6 +5,7 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.groups.internal.RebalanceProtocol;
 import io.gregor.handlers.groups.internal.StreamsTopics;
+import io.gregor.handlers.groups.internal.SubscribedTopics;
 import io.gregor.internal.broker.StreamsTopicCreation;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
@@ -73,7 +74,7 @@ public final class StreamsGroupHeartbeatHandler implements RequestHandler {
                             + " in a Kafka Streams topology is prohibited.");
         } else if (!named.stream().allMatch(Topic::isValid)) {
             refuse(request, "Topic names " + list(named, name -> !Topic.isValid(name)) + " are not valid topic names.");
-        } else if (!mayDescribe(context, named)) {
+        } else if (!SubscribedTopics.areAllowed(authorization, context, named)) {
             request.respond(
                     new StreamsGroupHeartbeatResponseData().setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
         } else {
@@ -93,12 +94,6 @@ public final class StreamsGroupHeartbeatHandler implements RequestHandler {
 
     private static String list(List<String> names, Predicate<String> chosen) {
         return names.stream().filter(chosen).collect(Collectors.joining(","));
-    }
-
-    private boolean mayDescribe(RequestContext context, List<String> names) {
-        return authorization
-                .allowed(context, AclOperation.DESCRIBE, ResourceType.TOPIC, names, name -> name)
-                .containsAll(names);
     }
 
     /** Returns the distinct topics of the topology, or none if the heartbeat has no topology. */

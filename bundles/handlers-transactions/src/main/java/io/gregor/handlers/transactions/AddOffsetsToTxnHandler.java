@@ -3,20 +3,18 @@ package io.gregor.handlers.transactions;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
+import io.gregor.handlers.transactions.internal.CommittableOffsets;
 import io.gregor.handlers.transactions.internal.ProducerFencedError;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.transactions.TransactionCoordinator;
 import io.gregor.shared.request.AsyncResponses;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddOffsetsToTxnRequest;
-import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.server.common.TransactionVersion;
@@ -48,7 +46,8 @@ public final class AddOffsetsToTxnHandler implements RequestHandler {
     public void handle(Request request) {
         AddOffsetsToTxnRequestData data =
                 request.body(AddOffsetsToTxnRequest.class).data();
-        Errors refusal = refusal(request.context(), data);
+        Errors refusal =
+                CommittableOffsets.refusal(authorization, request.context(), data.transactionalId(), data.groupId());
         if (refusal != Errors.NONE) {
             request.respondError(refusal.exception());
             return;
@@ -65,15 +64,5 @@ public final class AddOffsetsToTxnHandler implements RequestHandler {
                 error -> new AddOffsetsToTxnResponseData()
                         .setErrorCode(ProducerFencedError.since(FENCED_SINCE, request.apiVersion(), error)
                                 .code()));
-    }
-
-    private Errors refusal(RequestContext context, AddOffsetsToTxnRequestData data) {
-        if (!authorization.isAllowed(
-                context, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, data.transactionalId())) {
-            return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-        }
-        return authorization.isAllowed(context, AclOperation.READ, ResourceType.GROUP, data.groupId())
-                ? Errors.NONE
-                : Errors.GROUP_AUTHORIZATION_FAILED;
     }
 }

@@ -13,7 +13,6 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
@@ -51,7 +50,8 @@ public final class TxnOffsetCommitHandler implements RequestHandler {
     public void handle(Request request) {
         TxnOffsetCommitRequestData data =
                 request.body(TxnOffsetCommitRequest.class).data();
-        Errors refusal = refusal(request.context(), data);
+        Errors refusal =
+                CommittableOffsets.refusal(authorization, request.context(), data.transactionalId(), data.groupId());
         if (refusal != Errors.NONE) {
             request.respondError(refusal.exception());
             return;
@@ -69,17 +69,6 @@ public final class TxnOffsetCommitHandler implements RequestHandler {
         } else {
             commit(request, data.duplicate().setTopics(offsets.topics()), offsets.builder());
         }
-    }
-
-    /** The permission on the transactional id also covers its producer id. */
-    private Errors refusal(RequestContext context, TxnOffsetCommitRequestData data) {
-        if (!authorization.isAllowed(
-                context, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, data.transactionalId())) {
-            return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-        }
-        return authorization.isAllowed(context, AclOperation.READ, ResourceType.GROUP, data.groupId())
-                ? Errors.NONE
-                : Errors.GROUP_AUTHORIZATION_FAILED;
     }
 
     private void commit(Request request, TxnOffsetCommitRequestData data, TxnOffsetCommitResponse.Builder builder) {

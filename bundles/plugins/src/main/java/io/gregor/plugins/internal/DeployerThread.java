@@ -2,6 +2,7 @@ package io.gregor.plugins.internal;
 
 import io.gregor.internal.node.EngineThread;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
+import io.gregor.shared.fault.Guarded;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -141,10 +142,6 @@ final class DeployerThread implements DeployerQueue {
 
     /** A failure with one plugin must not end the thread that manages all of them. */
     private static void runTask(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | LinkageError fault) {
-            LOGGER.error("a plugin operation failed unexpectedly", fault);
-        }
+        Guarded.run(task, LOGGER, "a plugin operation failed unexpectedly");
     }
 }

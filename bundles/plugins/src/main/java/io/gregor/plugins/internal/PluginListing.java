@@ -8,7 +8,7 @@ import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.RoleServingStates;
-import java.lang.reflect.Array;
+import io.gregor.shared.services.PropertyValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -127,14 +128,7 @@ final class PluginListing {
     }
 
     private static String text(@Nullable Object value) {
-        if (value != null && value.getClass().isArray()) {
-            List<String> parts = new ArrayList<>();
-            for (int i = 0; i < Array.getLength(value); i++) {
-                parts.add(String.valueOf(Array.get(value, i)));
-            }
-            return String.join(",", parts);
-        }
-        return String.valueOf(value);
+        return PropertyValues.of(value).map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /** One plugin at the time of the snapshot. Immutable. */

@@ -4,6 +4,7 @@ import io.gregor.internal.resident.replication.ReplicasState;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.Partitions;
+import io.gregor.shared.fault.Guarded;
 import java.lang.invoke.MethodHandles;
 import java.util.Collection;
 import java.util.HashMap;
@@ -179,11 +180,7 @@ final class RemoteLogNotifier {
 
     /** An exception from a plugin must not keep this broker from serving the partitions. */
     private static void notifyManager(Runnable notification) {
-        try {
-            notification.run();
-        } catch (RuntimeException | LinkageError e) {
-            LOGGER.error("remote log manager could not be notified", e);
-        }
+        Guarded.run(notification, LOGGER, "remote log manager could not be notified");
     }
 
     void close(boolean isNodeRunning) {

@@ -1,5 +1,6 @@
 package io.gregor.share.internal;
 
+import io.gregor.shared.fault.Guarded;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -56,7 +57,7 @@ final class WakeupQueue {
         int seen = 1;
         do {
             for (Runnable work = queue.poll(); work != null; work = queue.poll()) {
-                wake(work);
+                Guarded.run(work, LOGGER, "delayed share fetch could not be woken");
                 if (++woken == MAX_WAKEUPS_PER_CALL) {
                     background.execute(this::drain);
                     return;
@@ -64,14 +65,5 @@ final class WakeupQueue {
             }
             seen = drainRequests.addAndGet(-seen);
         } while (seen > 0);
-    }
-
-    /** Logs a failure, so that the remaining wake-ups still run. */
-    private static void wake(Runnable work) {
-        try {
-            work.run();
-        } catch (RuntimeException fault) {
-            LOGGER.error("delayed share fetch could not be woken", fault);
-        }
     }
 }

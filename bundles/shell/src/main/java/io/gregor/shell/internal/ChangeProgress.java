@@ -1,8 +1,8 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.output.Details;
-import io.gregor.shell.internal.output.Printable;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

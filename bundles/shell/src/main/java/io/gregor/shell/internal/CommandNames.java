@@ -1,5 +1,6 @@
 package io.gregor.shell.internal;
 
+import io.gregor.shared.spelling.EditDistance;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -83,11 +84,11 @@ public final class CommandNames {
     /** Suggests a command for a mistyped name: one with a similar spelling, or with the same scope or function. */
     Optional<String> nearest(String typed) {
         Optional<String> similar = names.stream()
-                .filter(name -> distance(typed, name) <= FARTHEST)
-                .min(Comparator.comparingInt((String name) -> distance(typed, name)));
+                .filter(name -> EditDistance.between(typed, name) <= FARTHEST)
+                .min(Comparator.comparingInt((String name) -> EditDistance.between(typed, name)));
         return similar.or(() -> names.stream()
                 .filter(name -> shares(typed, name))
-                .min(Comparator.comparingInt((String name) -> distance(typed, name))));
+                .min(Comparator.comparingInt((String name) -> EditDistance.between(typed, name))));
     }
 
     private static boolean shares(String typed, String name) {
@@ -95,23 +96,5 @@ public final class CommandNames {
         return List.of(typed.split(":", 2)).stream()
                 .anyMatch(word -> !word.isEmpty()
                         && parts.stream().anyMatch(part -> part.equals(word) || (part + "s").equals(word)));
-    }
-
-    /** Returns the edit distance. */
-    static int distance(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        for (int j = 0; j <= to.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int changed = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(changed, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[to.length()];
     }
 }

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shared.spelling.EditDistance;
 import io.gregor.shell.internal.listener.ListenerKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -272,8 +273,8 @@ public final class ListenerEdit {
             return full;
         }
         String hint = ListenerKeys.usual()
-                .filter(known -> CommandNames.distance(bare, known) <= FARTHEST)
-                .min(Comparator.comparingInt(known -> CommandNames.distance(bare, known)))
+                .filter(known -> EditDistance.between(bare, known) <= FARTHEST)
+                .min(Comparator.comparingInt(known -> EditDistance.between(bare, known)))
                 .map(known -> "did you mean " + known + "?")
                 .orElse("it has " + String.join(", ", ListenerKeys.WORDS)
                         + ", max.connections, ssl.*, sasl.* and more.");

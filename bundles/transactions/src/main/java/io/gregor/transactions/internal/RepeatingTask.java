@@ -1,5 +1,6 @@
 package io.gregor.transactions.internal;
 
+import io.gregor.shared.fault.Guarded;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.slf4j.Logger;
@@ -25,11 +26,7 @@ public final class RepeatingTask extends TimerTask {
 
     @Override
     public void run() {
-        try {
-            work.run();
-        } catch (RuntimeException fault) {
-            LOGGER.error("periodic transaction cleanup failed", fault);
-        }
+        Guarded.run(work, LOGGER, "periodic transaction cleanup failed");
         timer.add(new RepeatingTask(timer, delayMs, work));
     }
 }

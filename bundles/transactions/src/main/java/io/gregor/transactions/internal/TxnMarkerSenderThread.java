@@ -1,5 +1,6 @@
 package io.gregor.transactions.internal;
 
+import io.gregor.shared.fault.Guarded;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -164,10 +165,6 @@ public class TxnMarkerSenderThread extends InterBrokerSendThread implements Mark
     }
 
     private static void attempt(Runnable work) {
-        try {
-            work.run();
-        } catch (RuntimeException fault) {
-            LOGGER.error("marker callback or retry failed", fault);
-        }
+        Guarded.run(work, LOGGER, "marker callback or retry failed");
     }
 }

@@ -64,11 +64,6 @@ public record AllowedCommand(String name, Need need, boolean isChange, List<Stri
     /** Whatever the shell might take for an option. */
     private static final Pattern OPTION = Pattern.compile("\\p{Pd}\\D");
 
-    /** The command of this name. */
-    public static Optional<AllowedCommand> named(String name) {
-        return ALL.stream().filter(command -> command.name().equals(name)).findFirst();
-    }
-
     /** The first of these words that is an option which this command may not be given. */
     public Optional<String> foreignOption(List<String> words) {
         return words.stream()

@@ -159,7 +159,10 @@ class RoutesFuzzTest {
     }
 
     private static void assertAllowed(Outcome outcome) {
-        AllowedCommand command = AllowedCommand.named(outcome.words().get(0)).orElseThrow();
+        AllowedCommand command = AllowedCommand.ALL.stream()
+                .filter(one -> one.name().equals(outcome.words().get(0)))
+                .findFirst()
+                .orElseThrow();
         assertThat(command.need()).isNotEqualTo(Need.OWNER);
         assertThat(outcome.exchange().getRequestMethod()).isEqualTo(command.isChange() ? "POST" : "GET");
         assertThat(outcome.header("Authorization")).contains(outcome.key());

@@ -3,10 +3,9 @@ package io.gregor.dispatch.internal.filter;
 import io.gregor.api.FiltersApis;
 import io.gregor.dispatch.internal.request.NewApiKeys;
 import io.gregor.internal.node.Role;
-import java.lang.reflect.Array;
+import io.gregor.shared.services.PropertyValues;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -159,21 +158,7 @@ final class FilterProperties {
     }
 
     private List<Object> values(String name) {
-        List<Object> values = new ArrayList<>();
-        collect(reference.getProperty(name), values);
-        return values;
-    }
-
-    private static void collect(@Nullable Object property, List<Object> to) {
-        if (property instanceof Collection<?> many) {
-            many.forEach(one -> collect(one, to));
-        } else if (property != null && property.getClass().isArray()) {
-            for (int i = 0; i < Array.getLength(property); i++) {
-                collect(Array.get(property, i), to);
-            }
-        } else if (property != null) {
-            to.add(property);
-        }
+        return PropertyValues.of(reference.getProperty(name)).toList();
     }
 
     private void wrong(String name, Object value, String right) {

@@ -13,31 +13,8 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Builds an {@link ApiTable} from the current handlers, serving states and filters. Immutable. */
-public final class ApiTableBuilder {
-    private final ServedVersions versions;
-    private final ServingStates servingStates;
-    private final FilterRegistry filters;
-    private final HandlerWaitPolicy waitPolicy;
-
-    public ApiTableBuilder(
-            ServedVersions versions,
-            ServingStates servingStates,
-            FilterRegistry filters,
-            HandlerWaitPolicy waitPolicy) {
-        this.versions = versions;
-        this.servingStates = servingStates;
-        this.filters = filters;
-        this.waitPolicy = waitPolicy;
-    }
-
-    ServedVersions versions() {
-        return versions;
-    }
-
-    HandlerWaitPolicy waitPolicy() {
-        return waitPolicy;
-    }
-
+public record ApiTableBuilder(
+        ServedVersions versions, ServingStates servingStates, FilterRegistry filters, HandlerWaitPolicy waitPolicy) {
     /** Builds the next table. A key that has lost its last handler stays in it while the wait policy allows. */
     ApiTable build(List<BoundHandler> bound, ApiTable previous) {
         Map<Short, List<BoundHandler>> byKey = new TreeMap<>();

@@ -2,14 +2,12 @@ package io.gregor.dispatch.internal.jmx;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.engine.metrics.YammerViews;
-import java.lang.management.ManagementFactory;
+import io.gregor.shared.jmx.PlatformBeans;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import javax.management.DynamicMBean;
-import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
-import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.metrics.JmxReporter;
@@ -23,7 +21,6 @@ import org.slf4j.LoggerFactory;
 public final class Beans implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.Beans");
 
-    private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final Predicate<String> isShown;
 
     @GuardedBy("this")
@@ -51,8 +48,7 @@ public final class Beans implements AutoCloseable {
             registered.put(name, object);
             YammerViews.INSTANCE.add(name, bean);
             if (isShown.test(name)) {
-                remove(object);
-                server.registerMBean(bean, object);
+                PlatformBeans.replace(object, bean);
             }
         } catch (JMException e) {
             LOGGER.warn("MBean could not be registered: name={}", name, e);
@@ -79,19 +75,9 @@ public final class Beans implements AutoCloseable {
 
     private void unregister(ObjectName object) {
         try {
-            remove(object);
+            PlatformBeans.remove(object);
         } catch (JMException e) {
             LOGGER.warn("MBean could not be removed: name={}", object, e);
-        }
-    }
-
-    private void remove(ObjectName object) throws JMException {
-        if (server.isRegistered(object)) {
-            try {
-                server.unregisterMBean(object);
-            } catch (InstanceNotFoundException gone) {
-                LOGGER.debug("MBean was gone already: name={}", object);
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.thread;
 
+import io.gregor.shared.fault.Guarded;
 import org.apache.kafka.server.common.RequestLocal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,11 +16,7 @@ public record BackgroundWork(Runnable work) implements Work {
 
     @Override
     public void run(RequestLocal local) {
-        try {
-            work.run();
-        } catch (RuntimeException e) {
-            LOGGER.error("background work of dispatch failed", e);
-        }
+        Guarded.run(work, LOGGER, "background work of dispatch failed");
     }
 
     @Override

@@ -1,14 +1,18 @@
 package io.gregor.handlers.transactions.internal;
 
+import io.gregor.internal.dispatch.Authorization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.metadata.MetadataCache;
 
 /**
@@ -66,5 +70,15 @@ public record CommittableOffsets(List<TxnOffsetCommitRequestTopic> topics, TxnOf
                 topic.partitions(),
                 TxnOffsetCommitRequestPartition::partitionIndex,
                 error);
+    }
+
+    /** Why offsets may not be committed in a transaction, or NONE. The right to its id covers its producer id. */
+    public static Errors refusal(Authorization rights, RequestContext who, String transactionalId, String groupId) {
+        if (!rights.isAllowed(who, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, transactionalId)) {
+            return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+        }
+        return rights.isAllowed(who, AclOperation.READ, ResourceType.GROUP, groupId)
+                ? Errors.NONE
+                : Errors.GROUP_AUTHORIZATION_FAILED;
     }
 }

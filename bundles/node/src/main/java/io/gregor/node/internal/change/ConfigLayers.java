@@ -3,13 +3,12 @@ package io.gregor.node.internal.change;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.node.internal.config.ClusterSecretRule;
 import io.gregor.node.internal.config.ConfigParser;
+import io.gregor.node.internal.config.FileChanges;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.node.internal.config.Settings;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,21 +129,10 @@ final class ConfigLayers {
         if (one == other) {
             return Set.of();
         }
-        Set<String> keys = new HashSet<>();
-        addDiffering(one.values().values(), other.values().values(), keys);
-        Map<String, Object> originals = one.values().originals();
-        Map<String, Object> others = other.values().originals();
-        Set<String> typed = new HashSet<>();
-        addDiffering(originals, others, typed);
-        typed.removeAll(KnownKeys.DEFINITION.names());
-        keys.addAll(typed);
+        Set<String> keys =
+                FileChanges.differing(one.values().originals(), other.values().originals());
+        keys.removeAll(KnownKeys.DEFINITION.names());
+        keys.addAll(FileChanges.differing(one.values().values(), other.values().values()));
         return keys;
-    }
-
-    private static void addDiffering(Map<String, ?> one, Map<String, ?> other, Set<String> keys) {
-        Set<String> all = new HashSet<>(one.keySet());
-        all.addAll(other.keySet());
-        all.removeIf(key -> Objects.equals(one.get(key), other.get(key)));
-        keys.addAll(all);
     }
 }

@@ -2,6 +2,7 @@ package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.resident.node.LiveConfigState;
+import io.gregor.node.internal.config.FileChanges;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -59,10 +60,7 @@ record StoredValues(Map<String, String> cluster, Map<String, String> node) {
 
     /** The keys whose values are not the same in a scope. */
     Set<String> differing(Scope scope, StoredValues others) {
-        Set<String> keys = new TreeSet<>(of(scope).keySet());
-        keys.addAll(others.of(scope).keySet());
-        keys.removeIf(key -> Objects.equals(of(scope).get(key), others.of(scope).get(key)));
-        return keys;
+        return FileChanges.differing(of(scope), others.of(scope));
     }
 
     /** The keys whose values are not the same in any scope. */

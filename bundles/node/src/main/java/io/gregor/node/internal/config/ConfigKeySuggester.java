@@ -1,5 +1,6 @@
 package io.gregor.node.internal.config;
 
+import io.gregor.shared.spelling.EditDistance;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class ConfigKeySuggester {
             if (Math.abs(candidate.length() - key.length()) >= bestDistance) {
                 continue;
             }
-            int distance = between(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+            int distance = EditDistance.between(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
             if (distance < bestDistance
                     || (distance == bestDistance && best != null && candidate.compareTo(best) < 0)) {
                 best = candidate;
@@ -27,29 +28,5 @@ final class ConfigKeySuggester {
             }
         }
         return Optional.ofNullable(best);
-    }
-
-    /** Returns the edit distance: the number of insertions, deletions, replacements and swaps of neighbours. */
-    static int between(String from, String to) {
-        int[][] cost = new int[from.length() + 1][to.length() + 1];
-        for (int i = 0; i <= from.length(); i++) {
-            cost[i][0] = i;
-        }
-        for (int j = 0; j <= to.length(); j++) {
-            cost[0][j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            for (int j = 1; j <= to.length(); j++) {
-                int replace = from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1;
-                cost[i][j] = Math.min(Math.min(cost[i - 1][j] + 1, cost[i][j - 1] + 1), cost[i - 1][j - 1] + replace);
-                if (i > 1
-                        && j > 1
-                        && from.charAt(i - 1) == to.charAt(j - 2)
-                        && from.charAt(i - 2) == to.charAt(j - 1)) {
-                    cost[i][j] = Math.min(cost[i][j], cost[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return cost[from.length()][to.length()];
     }
 }

@@ -87,7 +87,8 @@ public final class FileChanges {
         return lines;
     }
 
-    private static Set<String> differing(Map<String, String> one, Map<String, String> other) {
+    /** The keys whose values are not the same in both maps, sorted. */
+    public static Set<String> differing(Map<String, ?> one, Map<String, ?> other) {
         Set<String> keys = new TreeSet<>(one.keySet());
         keys.addAll(other.keySet());
         keys.removeIf(key -> Objects.equals(one.get(key), other.get(key)));

@@ -38,8 +38,9 @@ public record FormatAdvice(NodeConfig config, Settings settings) {
 
     private String with(String clusterId, boolean isForMetadata, boolean isAlone) {
         List<String> words = new ArrayList<>();
-        words.add(
-                Path.of(System.getProperty("gregor.dist", ""), "bin", "gregor").toString());
+        // The copy that an update leaves in the home has no tools.
+        String installed = System.getProperty("gregor.installed", System.getProperty("gregor.dist", ""));
+        words.add(Path.of(installed, "bin", "gregor").toString());
         words.addAll(List.of("format", "-t", clusterId));
         words.addAll(List.of("-c", settings.file().toAbsolutePath().toString()));
         words.addAll(List.of("--home", config.home().toString()));

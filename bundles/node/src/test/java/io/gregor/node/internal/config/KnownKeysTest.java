@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.spelling.EditDistance;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,8 +72,7 @@ class KnownKeysTest {
 
     @Test
     void suggestsKeysUpToAnEditDistanceOfTwo() {
-        assertThat(ConfigKeySuggester.between("num.io.threads", "num.oi.thread"))
-                .isEqualTo(2);
+        assertThat(EditDistance.between("num.io.threads", "num.oi.thread")).isEqualTo(2);
         assertThat(ConfigKeySuggester.nearest("num.in.threat.s", KnownKeys.DEFINITION.names()))
                 .isEmpty();
     }

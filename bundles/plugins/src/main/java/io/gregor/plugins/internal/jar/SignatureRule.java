@@ -23,15 +23,10 @@ public record SignatureRule(JarCheck check, String fault) {
     private static final Logger LOGGER = LoggerFactory.getLogger(SignatureRule.class);
 
     /**
-     * Reads the settings and the store.
+     * Reads the store. Reads the settings only if {@code atStart} does not have them yet, and puts them there.
      *
      * @param framework the launcher's properties
      */
-    public static SignatureRule of(UnaryOperator<@Nullable String> framework) {
-        return of(framework, new AtomicReference<>());
-    }
-
-    /** Reads the settings only if {@code atStart} does not have them yet, and puts them there. */
     public static SignatureRule of(
             UnaryOperator<@Nullable String> framework, AtomicReference<@Nullable AbstractConfig> atStart) {
         AbstractConfig settings = atStart.get();

@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.named;
 
+import io.gregor.shared.fault.Causes;
 import javax.management.JMException;
 
 /** Tells the operator why a plugin's class failed. Immutable. */
@@ -8,10 +9,7 @@ public final class LoadFailure {
 
     /** The message of the root cause; for a missing class, also what to do. */
     public static String reason(Throwable fault) {
-        Throwable root = fault;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = Causes.root(fault);
         if (root instanceof ClassNotFoundException) {
             return "it needs the class " + root.getMessage()
                     + "; put the plugin's jar and the jars of its libraries into one folder in deploy/";

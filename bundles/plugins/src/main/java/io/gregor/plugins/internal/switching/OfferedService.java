@@ -1,12 +1,13 @@
 package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.node.Role;
-import java.lang.reflect.Array;
+import io.gregor.shared.services.PropertyValues;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
@@ -47,17 +48,7 @@ public record OfferedService(
 
     /** One value, or an array or collection of values. */
     private static Set<String> all(@Nullable Object value) {
-        Set<String> values = new LinkedHashSet<>();
-        if (value instanceof Iterable<?> many) {
-            many.forEach(one -> values.add(String.valueOf(one)));
-        } else if (value != null && value.getClass().isArray()) {
-            for (int i = 0; i < Array.getLength(value); i++) {
-                values.add(String.valueOf(Array.get(value, i)));
-            }
-        } else if (value != null) {
-            values.add(value.toString());
-        }
-        return values;
+        return PropertyValues.of(value).map(String::valueOf).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     public boolean isA(Class<?> type) {

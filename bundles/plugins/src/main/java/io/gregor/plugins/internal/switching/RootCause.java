@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.switching;
 
+import io.gregor.shared.fault.Causes;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
@@ -24,10 +25,7 @@ final class RootCause {
 
     /** From an exception. */
     static String line(Throwable fault) {
-        Throwable inner = fault;
-        while (inner.getCause() != null) {
-            inner = inner.getCause();
-        }
+        Throwable inner = Causes.root(fault);
         return inner.toString().replaceAll("\\s+", " ");
     }
 }

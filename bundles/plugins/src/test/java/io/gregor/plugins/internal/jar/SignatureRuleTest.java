@@ -24,6 +24,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -187,7 +188,7 @@ class SignatureRuleTest {
         String line = "gregor.plugin.truststore.location=/nowhere/x.p12";
         Path file = Files.writeString(folder.resolve("server.properties"), line, StandardCharsets.UTF_16);
 
-        assertThat(SignatureRule.of(Map.of("gregor.config.file", file.toString())::get)
+        assertThat(SignatureRule.of(Map.of("gregor.config.file", file.toString())::get, new AtomicReference<>())
                         .fault())
                 .startsWith(line);
     }
@@ -253,7 +254,7 @@ class SignatureRuleTest {
             throw new AssertionError(fault);
         }
         framework.put("gregor.config.file", file.toString());
-        return SignatureRule.of(framework::get);
+        return SignatureRule.of(framework::get, new AtomicReference<>());
     }
 
     private Path jar() throws IOException {

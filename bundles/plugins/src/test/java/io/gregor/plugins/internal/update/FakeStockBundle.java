@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.update;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.http.HttpListeners;
+import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.plugins.internal.deploy.StockBundles;
 import io.gregor.shared.plugin.NamedService;
 import io.gregor.testing.Fake;
@@ -102,7 +103,7 @@ final class FakeStockBundle {
             HttpListeners listeners = () -> List.of(URI.create("http://localhost"));
             withdraw = name.equals("http")
                     ? node.offer(HttpListeners.class, listeners, Map.of())
-                    : node.offer(NamedService.class, this, Map.of(NamedService.KEY, name));
+                    : node.offer(LogDirMoves.class, this, Map.of(NamedService.KEY, name));
         }
         node.note("start " + this);
         if (name.equals("transport")) {

@@ -80,7 +80,7 @@ class HandOverTakeoverTest {
         "ACTIVATOR_THROWS, 0, its activator threw",
         "COMPONENT_FAILS, 500, component=storage 2 cannot be activated",
         "LEAVES_THE_STATE, 10000, it does not complete the hand-over: untaken=Logs missingServices=0",
-        "OFFERS_NOTHING, 10000, it does not complete the hand-over: untaken= missingServices=1 first=NamedService[storage]"
+        "OFFERS_NOTHING, 10000, it does not complete the hand-over: untaken= missingServices=1 first=LogDirMoves[storage]"
     })
     void requestsWaitUntilTheOldVersionHasItsStateBack(Fault fault, long waitedMs, String reason) throws Exception {
         node.spoil("storage 2", fault);

@@ -88,7 +88,7 @@ class RequestPauseTest {
     void nodeIsWholeWhenTheStateIsTakenAndTheServicesAreBack() throws Exception {
         node.bundle("storage 1").stop();
         assertThat(pause.untaken()).containsExactly("Logs");
-        assertThat(pause.missing()).containsExactly("NamedService[storage]");
+        assertThat(pause.missing()).containsExactly("LogDirMoves[storage]");
         assertThat(pause.isWhole()).isFalse();
 
         node.bundle("storage 1").start();

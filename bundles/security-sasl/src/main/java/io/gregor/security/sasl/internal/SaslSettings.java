@@ -1,6 +1,7 @@
 package io.gregor.security.sasl.internal;
 
 import io.gregor.api.security.ListenerSecurity;
+import io.gregor.shared.fault.Causes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,10 +140,7 @@ final class SaslSettings {
     }
 
     private static String rootMessage(Throwable fault) {
-        Throwable deepest = fault;
-        while (deepest.getCause() != null) {
-            deepest = deepest.getCause();
-        }
+        Throwable deepest = Causes.root(fault);
         String message = deepest.getMessage();
         return message == null
                 ? deepest.getClass().getSimpleName()

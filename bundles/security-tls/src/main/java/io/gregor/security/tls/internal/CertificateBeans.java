@@ -1,5 +1,6 @@
 package io.gregor.security.tls.internal;
 
+import io.gregor.shared.jmx.PlatformBeans;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.HashMap;
@@ -66,8 +67,7 @@ final class CertificateBeans {
             return;
         }
         try {
-            unregister(name, true);
-            server.registerMBean(new CertificateBean(time, layer, kind), new ObjectName(name));
+            PlatformBeans.replace(new ObjectName(name), new CertificateBean(time, layer, kind));
             shown.put(name, layer);
         } catch (JMException e) {
             LOGGER.warn("MBean could not be registered: name={}", name, e);
@@ -77,21 +77,14 @@ final class CertificateBeans {
     private void remove(String name) {
         shown.remove(name);
         try {
-            unregister(name, false);
-        } catch (JMException e) {
-            LOGGER.warn("MBean could not be removed: name={}", name, e);
-        }
-    }
-
-    /** Leaves an MBean that a replacing bundle has registered, unless {@code ofAnyBundle} is true. */
-    private void unregister(String name, boolean ofAnyBundle) throws JMException {
-        ObjectName object = new ObjectName(name);
-        try {
-            if (server.isRegistered(object) && (ofAnyBundle || isOwn(object))) {
-                server.unregisterMBean(object);
+            ObjectName object = new ObjectName(name);
+            if (isOwn(object)) { // a bundle that replaces this one may have registered its own
+                PlatformBeans.remove(object);
             }
         } catch (InstanceNotFoundException gone) {
             LOGGER.debug("MBean was gone already: name={}", name);
+        } catch (JMException e) {
+            LOGGER.warn("MBean could not be removed: name={}", name, e);
         }
     }
 

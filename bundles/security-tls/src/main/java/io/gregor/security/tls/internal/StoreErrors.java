@@ -1,6 +1,7 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.ListenerSecurity;
+import io.gregor.shared.fault.Causes;
 import io.gregor.shared.secrets.SecretValues;
 import java.io.EOFException;
 import java.security.UnrecoverableKeyException;
@@ -59,7 +60,7 @@ final class StoreErrors {
 
     /** Translates an exception that an engine factory threw while it was configured. */
     ConfigException ofReading(Throwable thrown) {
-        List<Throwable> chain = chain(thrown);
+        List<Throwable> chain = Causes.chain(thrown);
         String all = reasons(thrown);
         StoreKind kind = kindOf(all);
         if (kind == null) {
@@ -104,7 +105,7 @@ final class StoreErrors {
     /** Joins the distinct messages of an exception and its causes. */
     static String reasons(Throwable thrown) {
         List<String> messages = new ArrayList<>();
-        for (Throwable one : chain(thrown)) {
+        for (Throwable one : Causes.chain(thrown)) {
             String message = one.getMessage() == null ? one.getClass().getSimpleName() : one.getMessage();
             if (messages.stream().noneMatch(before -> before.contains(message))) {
                 boolean isOnlyCause =
@@ -122,13 +123,5 @@ final class StoreErrors {
         return last instanceof EOFException
                 ? "it ends too early"
                 : last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage();
-    }
-
-    private static List<Throwable> chain(Throwable thrown) {
-        List<Throwable> chain = new ArrayList<>();
-        for (Throwable one = thrown; one != null && chain.size() < 20; one = one.getCause()) {
-            chain.add(one);
-        }
-        return chain;
     }
 }

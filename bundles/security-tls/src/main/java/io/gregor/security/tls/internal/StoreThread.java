@@ -1,6 +1,7 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.internal.node.EngineThread;
+import io.gregor.shared.fault.Guarded;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -23,16 +24,11 @@ public final class StoreThread {
 
     /** Runs a check periodically. */
     public void every(long intervalMs, Runnable check) {
-        Future<?> unused =
-                executor.scheduleWithFixedDelay(() -> guarded(check), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
-    }
-
-    private static void guarded(Runnable check) {
-        try {
-            check.run();
-        } catch (RuntimeException | LinkageError e) {
-            LOGGER.error("could not check the certificates of listeners", e);
-        }
+        Future<?> unused = executor.scheduleWithFixedDelay(
+                () -> Guarded.run(check, LOGGER, "could not check the certificates of listeners"),
+                intervalMs,
+                intervalMs,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Runs the work asynchronously, unless the thread has ended. */

@@ -1,7 +1,7 @@
 package io.gregor.shell.internal.gogo;
 
 import io.gregor.internal.plugin.ManualBundles;
-import io.gregor.shell.internal.output.Printable;
+import io.gregor.shared.text.Printable;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Collection;

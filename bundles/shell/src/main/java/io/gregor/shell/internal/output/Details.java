@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.output;
 
+import io.gregor.shared.text.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.output;
 
 import io.gregor.internal.shell.Commands;
+import io.gregor.shared.text.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.gregor.shell.internal.topic;
 
-import io.gregor.shell.internal.output.Printable;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.gregor.shell.internal.topic;
 
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
-import io.gregor.shell.internal.output.Printable;
 import io.gregor.shell.internal.output.Table;
 import java.util.Collection;
 import java.util.List;

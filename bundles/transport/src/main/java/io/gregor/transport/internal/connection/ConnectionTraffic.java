@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.resident.transport.ConnectionState;
+import io.gregor.transport.internal.metrics.OpaqueFields;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -9,9 +10,9 @@ import java.lang.invoke.VarHandle;
  * values that were true a moment ago. Opaque access, so that counting costs no fence.
  */
 final class ConnectionTraffic {
-    private static final VarHandle BYTES_IN = handle("bytesIn");
-    private static final VarHandle BYTES_OUT = handle("bytesOut");
-    private static final VarHandle LAST_ACTIVE_NS = handle("lastActiveNs");
+    private static final VarHandle BYTES_IN = OpaqueFields.find(MethodHandles.lookup(), "bytesIn");
+    private static final VarHandle BYTES_OUT = OpaqueFields.find(MethodHandles.lookup(), "bytesOut");
+    private static final VarHandle LAST_ACTIVE_NS = OpaqueFields.find(MethodHandles.lookup(), "lastActiveNs");
 
     /** Each request has this inverse weight in the average. */
     private static final int SMOOTHING = 8;
@@ -77,13 +78,5 @@ final class ConnectionTraffic {
 
     long lastActiveNs() {
         return (long) LAST_ACTIVE_NS.getOpaque(this);
-    }
-
-    private static VarHandle handle(String field) {
-        try {
-            return MethodHandles.lookup().findVarHandle(ConnectionTraffic.class, field, long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
     }
 }

@@ -77,6 +77,9 @@ final class ListenerClasses implements PreparedChange {
     }
 
     private static Class<?> reloaded(Class<?> type, ClassLoader loader) {
+        if (type.getName().startsWith("io.gregor.shared.")) {
+            return type; // a deployed bundle of Gregor has a copy of its own, which is no new version of a plugin
+        }
         try {
             return Class.forName(type.getName(), false, loader);
         } catch (ClassNotFoundException removed) {

@@ -1,17 +1,18 @@
 package io.gregor.transport.internal.metrics;
 
+import java.util.Arrays;
+import java.util.function.LongUnaryOperator;
+
 /** One value for each of the last windows. Immutable. */
 final class PastWindows {
     private final long last;
     private final long[] values;
 
-    /**
-     * {@code values[0]} belongs to window {@code last}, the rest to earlier windows. The caller must not change the
-     * array.
-     */
-    PastWindows(long last, long[] values) {
+    /** Asks {@code valueOf} for window {@code last} and the ones before it, {@code count} in all. */
+    PastWindows(long last, int count, LongUnaryOperator valueOf) {
         this.last = last;
-        this.values = values;
+        this.values = new long[count];
+        Arrays.setAll(values, back -> valueOf.applyAsLong(last - back));
     }
 
     /** The last window that has a value. */

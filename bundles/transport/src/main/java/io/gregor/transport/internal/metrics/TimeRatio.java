@@ -8,7 +8,7 @@ import java.lang.invoke.VarHandle;
  * thread reads. A reader includes the open interval, so the writer need not wake up to keep the value current.
  */
 public final class TimeRatio {
-    private static final VarHandle STATE = handle();
+    private static final VarHandle STATE = OpaqueFields.find(MethodHandles.lookup(), "state");
 
     private final SampleWindows windows;
 
@@ -25,7 +25,7 @@ public final class TimeRatio {
 
     public TimeRatio(SampleWindows windows) {
         this.windows = windows;
-        this.past = new PastWindows(0, new long[windows.count()]);
+        this.past = new PastWindows(0, windows.count(), window -> 0);
         this.windowEndsNs = windows.beginNs(1);
     }
 
@@ -59,13 +59,8 @@ public final class TimeRatio {
 
     private void turnIfDue(long nowNs) {
         if (nowNs - windowEndsNs >= 0) {
-            PastWindows before = past;
             long index = windows.index(nowNs);
-            long[] begins = new long[windows.count()];
-            for (int back = 0; back < begins.length; back++) {
-                begins[back] = atBegin(before, index - back, state);
-            }
-            past = new PastWindows(index, begins);
+            past = new PastWindows(index, windows.count(), window -> atBegin(past, window, state));
             windowEndsNs = windows.beginNs(index + 1);
         }
     }
@@ -77,13 +72,5 @@ public final class TimeRatio {
 
     private long at(long now, long timeNs) {
         return (now & 1) == 0 ? now >> 1 : (now >> 1) + timeNs - windows.startNs();
-    }
-
-    private static VarHandle handle() {
-        try {
-            return MethodHandles.lookup().findVarHandle(TimeRatio.class, "state", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
     }
 }

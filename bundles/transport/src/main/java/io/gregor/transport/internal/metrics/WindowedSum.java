@@ -11,7 +11,7 @@ import java.lang.invoke.VarHandle;
  * which has not changed since.
  */
 public final class WindowedSum {
-    private static final VarHandle TOTAL = handle();
+    private static final VarHandle TOTAL = OpaqueFields.find(MethodHandles.lookup(), "total");
 
     private final SampleWindows windows;
     private long total;
@@ -22,7 +22,7 @@ public final class WindowedSum {
 
     public WindowedSum(SampleWindows windows) {
         this.windows = windows;
-        this.past = new PastWindows(0, new long[windows.count()]);
+        this.past = new PastWindows(0, windows.count(), window -> 0);
         this.windowEndsNs = windows.beginNs(1);
     }
 
@@ -55,26 +55,13 @@ public final class WindowedSum {
     }
 
     private void turn(long nowNs) {
-        PastWindows before = past;
         long index = windows.index(nowNs);
-        long[] begins = new long[windows.count()];
-        for (int back = 0; back < begins.length; back++) {
-            begins[back] = atBegin(before, index - back, total);
-        }
-        past = new PastWindows(index, begins);
+        past = new PastWindows(index, windows.count(), window -> atBegin(past, window, total));
         windowEndsNs = windows.beginNs(index + 1);
     }
 
     /** If a window is not recorded yet, nothing was added since it began. */
     private static long atBegin(PastWindows known, long window, long now) {
         return window > known.last() ? now : known.of(window);
-    }
-
-    private static VarHandle handle() {
-        try {
-            return MethodHandles.lookup().findVarHandle(WindowedSum.class, "total", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
     }
 }
