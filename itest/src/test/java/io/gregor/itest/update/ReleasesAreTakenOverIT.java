@@ -142,7 +142,7 @@ class ReleasesAreTakenOverIT {
             assertThat(succeed(node, "update:show"))
                     .containsPattern("running +9.0.1 in " + home.toRealPath().resolve("updates"))
                     .contains(" in " + GregorProcess.DISTRIBUTION.toRealPath());
-            await().untilAsserted(() -> assertThat(node.output())
+            await().untilAsserted(() -> assertThat(node.consoleText())
                     .as("the banner's commands, for which the copy in updates/ has no tools")
                     .contains("bin/gregor shell")
                     .doesNotContainPattern("/updates/\\S*/bin/gregor"));

@@ -1,7 +1,5 @@
 package io.gregor.transport.internal.metrics;
 
-import java.util.Arrays;
-
 /**
  * The maximum over the recent windows. Shared: one thread writes; any thread reads. Values expire as in
  * {@link WindowedSum}.
@@ -19,9 +17,7 @@ public final class WindowedMax {
 
     public WindowedMax(SampleWindows windows) {
         this.windows = windows;
-        long[] none = new long[windows.count()];
-        Arrays.fill(none, NONE);
-        this.past = new PastWindows(-1, none);
+        this.past = new PastWindows(-1, windows.count(), window -> NONE);
         this.windowEndsNs = windows.beginNs(1);
     }
 
@@ -50,12 +46,8 @@ public final class WindowedMax {
         PastWindows before = past;
         long ended = before.last() + 1;
         long last = windows.index(nowNs) - 1;
-        long[] largest = new long[windows.count()];
-        for (int back = 0; back < largest.length; back++) {
-            long window = last - back;
-            largest[back] = window == ended ? current : window > ended ? NONE : before.of(window);
-        }
-        past = new PastWindows(last, largest);
+        past = new PastWindows(
+                last, windows.count(), window -> window == ended ? current : window > ended ? NONE : before.of(window));
         current = NONE;
         windowEndsNs = windows.beginNs(last + 2);
     }
