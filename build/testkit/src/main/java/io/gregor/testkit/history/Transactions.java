@@ -9,6 +9,7 @@ package io.gregor.testkit.history;
  *
  * An aborted or abandoned transaction stays UNCOMMITTED, and one whose commit fails stays UNKNOWN.
  */
+@SuppressWarnings("EnumOrdinal") // outcomes are packed into memory only, never stored
 final class Transactions {
     /** Stands for the records outside transactions, and counts as committed. */
     static final int NONE = 0;
