@@ -27,8 +27,8 @@ public final class TrialsOfLastRun {
             journal.add(
                     "",
                     "node",
-                    begun.after(),
-                    begun.before(),
+                    /* before= */ begun.after(),
+                    /* after= */ begun.before(),
                     Journal.State.APPLIED,
                     "applied, trial ended: the node stopped");
         }

@@ -37,7 +37,6 @@ public record DeployerParts(
     /**
      * Creates the parts for a node.
      *
-     * @param context one that outlives this bundle
      * @param copies where jars are copied to
      * @param swapTimeoutMs how long a replaced bundle may drain before its in-flight requests are completed early
      * @param config the configuration in effect; null until it is read
