@@ -1,13 +1,13 @@
-package io.gregor.shell.internal;
+package io.gregor.shell;
 
 import org.jspecify.annotations.Nullable;
 
 /** Refuses a command whose service is away because the node starts or stops. Immutable. */
-public final class LateServices {
+final class LateServices {
     private LateServices() {}
 
     /** Returns the service, or throws an {@link IllegalArgumentException} that begins with {@code consequence}. */
-    public static <T> T require(@Nullable T service, String consequence) {
+    static <T> T require(@Nullable T service, String consequence) {
         if (service == null) {
             throw new IllegalArgumentException(
                     consequence + ": the node is still starting or stops, node:show shows which");
