@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -51,11 +52,17 @@ final class Project {
         return source.substring(source.lastIndexOf('/') + 1, source.length() - ".java".length());
     }
 
-    /** Replaces bytes that are not UTF-8. */
+    /**
+     * Replaces bytes that are not UTF-8. A listed file that has gone since is empty: the tests of other modules run
+     * meanwhile, and a JVM that attaches to another leaves a file in its module's folder for a moment.
+     */
     static String read(String file) {
         try {
             return new String(Files.readAllBytes(ROOT.resolve(file)), StandardCharsets.UTF_8);
         } catch (IOException e) {
+            if (e instanceof NoSuchFileException && FILES.contains(file)) {
+                return "";
+            }
             throw new UncheckedIOException(e);
         }
     }
