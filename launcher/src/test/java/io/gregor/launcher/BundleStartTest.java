@@ -92,10 +92,11 @@ class BundleStartTest {
 
     @Test
     void uninstalledBundleIsCollectedAlthoughItHasUsedAServiceThatStays() throws Exception {
-        start(jar("handlers-data", 80));
+        start(jar("handlers-data", 80, Map.of("Gregor-Update", "side-by-side")));
 
         WeakReference<Bundle> gone = useAServiceAndUninstall(bundle("handlers-data"));
 
+        assertThat(reasons).as("the node runs on").isEmpty();
         await().atMost(LIMIT).until(() -> {
             System.gc();
             return gone.get() == null;
