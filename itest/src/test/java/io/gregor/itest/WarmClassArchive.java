@@ -68,6 +68,7 @@ public final class WarmClassArchive {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("warm", "value"));
+            producer.flush();
             producer.commitTransaction();
             consumer.subscribe(List.of("warm"));
             await().atMost(GregorProcess.READY_LIMIT)

@@ -155,6 +155,7 @@ class RestartWithManyPartitionsIT {
                     producer.beginTransaction();
                     producer.send(new ProducerRecord<>(PAIRS, 0, null, value));
                     producer.send(new ProducerRecord<>(PAIRS, 1, null, value));
+                    producer.flush();
                     producer.commitTransaction();
                     committed.add(pair - 1);
                 }

@@ -107,9 +107,8 @@ final class CheckedProducer {
         for (int left = 2 + random.nextInt(4); left > 0; left--) {
             send(producer);
         }
+        producer.flush();
         if (random.nextInt(3) == 0) {
-            // Otherwise the client drops the records that it has not sent yet.
-            producer.flush();
             producer.abortTransaction();
         } else {
             writer.commitTransaction(producer::commitTransaction);

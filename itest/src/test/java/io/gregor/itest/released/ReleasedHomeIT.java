@@ -106,6 +106,7 @@ class ReleasedHomeIT {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("txn", "committed-later", "v"));
+            producer.flush();
             producer.commitTransaction();
         }
 

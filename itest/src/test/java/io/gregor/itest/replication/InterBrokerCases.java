@@ -135,6 +135,7 @@ public class InterBrokerCases {
             producer.initTransactions();
             producer.beginTransaction();
             written.forEach(one -> producer.send(new ProducerRecord<>(one.topic(), one.partition(), null, "value")));
+            producer.flush();
             producer.commitTransaction();
         }
         written.forEach(one -> soon().until(() -> cluster.topics().offset(one, OffsetSpec.latest()) >= 2));

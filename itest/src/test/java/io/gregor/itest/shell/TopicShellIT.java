@@ -81,6 +81,7 @@ class TopicShellIT {
                 producer.beginTransaction();
                 batch.chars()
                         .forEach(letter -> producer.send(new ProducerRecord<>("marked", new byte[] {(byte) letter})));
+                producer.flush();
                 producer.commitTransaction();
             }
         }

@@ -82,8 +82,8 @@ final class RecordTasks {
                     producer.beginTransaction();
                     producer.send(new ProducerRecord<>(TRANSACTIONAL, 0, id, isAborted ? ABORTED : "one"));
                     producer.send(new ProducerRecord<>(TRANSACTIONAL, 1, id, isAborted ? ABORTED : "two"));
+                    producer.flush();
                     if (isAborted) {
-                        producer.flush();
                         producer.abortTransaction();
                     } else {
                         producer.commitTransaction();

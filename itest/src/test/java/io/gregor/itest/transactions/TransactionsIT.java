@@ -258,8 +258,8 @@ class TransactionsIT {
                             var unused = producer.send(
                                     new ProducerRecord<>("many", partition, id, i % 5 == 0 ? "aborted" : "committed"));
                         }
+                        producer.flush();
                         if (i % 5 == 0) {
-                            producer.flush();
                             producer.abortTransaction();
                         } else {
                             producer.commitTransaction();

@@ -79,6 +79,7 @@ class TransactionsSurviveHandlerSwapsIT {
                 for (int partition = 0; partition < 2; partition++) {
                     var unused = producer.send(new ProducerRecord<>(TOPIC, partition, id, "value"));
                 }
+                producer.flush();
                 producer.commitTransaction();
                 committed.incrementAndGet();
             }

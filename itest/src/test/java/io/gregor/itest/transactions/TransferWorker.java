@@ -95,8 +95,8 @@ final class TransferWorker implements Runnable {
             }
             long next = taken.get(taken.size() - 1).offset() + 1;
             producer.sendOffsetsToTransaction(Map.of(requests, new OffsetAndMetadata(next)), consumer.groupMetadata());
+            producer.flush();
             if (random.nextInt(ABORTS_ONE_OF) == 0) {
-                producer.flush();
                 producer.abortTransaction();
                 outcome = Outcome.ABORTED;
                 return false;
