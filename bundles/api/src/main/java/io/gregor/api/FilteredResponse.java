@@ -15,7 +15,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * {@link FiltersApis#filter_limit_ms}, they are discarded.
  */
 @ProviderType
-public interface FilteredResponse {
+public interface FilteredResponse extends Suspendable {
     /**
      * The API key of the request.
      *

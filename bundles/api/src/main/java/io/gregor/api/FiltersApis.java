@@ -10,19 +10,21 @@ import org.osgi.service.component.annotations.ComponentPropertyType;
  * Declares which requests a {@link RequestFilter} sees, and its budget. Put it on the component class, next to
  * {@code @Component}.
  *
- * <p>The elements become the service properties {@code api.key}, {@code role}, {@code listener}, {@code principal},
- * {@code filter.fails}, {@code filter.time.ms}, {@code filter.limit.ms}, {@code filter.allocated.bytes},
- * {@code filter.faults} and {@code filter.window.ms}. If a value is invalid, the node disables the filter from the
+ * <p>Each element becomes a service property, with dots for its underscores.
+ * If a value is invalid, the node disables the filter from the
  * start and logs the value and what is allowed.
  */
 @ComponentPropertyType
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 public @interface FiltersApis {
+
+    /** As an {@link #api_key}: every API that the role serves, new API keys too. */
+    int ALL_APIS = -1;
     /**
      * The API keys whose requests and responses the filter sees.
      *
-     * @return keys of Kafka's own APIs (0 to 9999) or new API keys (10000 to 32767)
+     * @return keys of Kafka's own APIs (0 to 9999) or new API keys (10000 to 32767), or {@link #ALL_APIS}
      */
     int[] api_key();
 
@@ -48,6 +50,15 @@ public @interface FiltersApis {
     String[] principal() default {};
 
     /**
+     * The topics that the filter guards. If it fails closed, only these are refused: their partitions in Produce, Fetch
+     * and ShareFetch, with a retriable error, and other requests that name one of them. The filter still sees all
+     * requests of its APIs.
+     *
+     * @return names, or prefixes that end in {@code *}; empty means that every request is refused
+     */
+    String[] topic() default {};
+
+    /**
      * What happens to a request or response if the filter throws or is disabled.
      *
      * <p>With {@code open}, it continues as it was before this filter. With {@code closed}, the client receives the
@@ -70,7 +81,7 @@ public @interface FiltersApis {
 
     /**
      * The hard time limit of one call. After it, the node replaces the handler thread, fails the request and disables
-     * the filter.
+     * the filter. It also limits the {@linkplain Suspendable#suspend waits} for one request.
      *
      * @return milliseconds, not below {@link #filter_time_ms}
      */
@@ -85,8 +96,7 @@ public @interface FiltersApis {
     long filter_allocated_bytes() default 16 * 1024 * 1024;
 
     /**
-     * The number of faults within {@link #filter_window_ms} that disables the filter. It stays disabled until its
-     * bundle is replaced or put on trial again.
+     * The number of faults within {@link #filter_window_ms} that disables the filter.
      *
      * @return 1 or more
      */
@@ -98,4 +108,12 @@ public @interface FiltersApis {
      * @return milliseconds, 1 or more
      */
     long filter_window_ms() default 60_000;
+
+    /**
+     * The pause after which a disabled filter is tried again. It doubles, up to 16 times as long, whenever the filter is
+     * disabled again within {@link #filter_window_ms}.
+     *
+     * @return milliseconds, 1 or more
+     */
+    long filter_retry_ms() default 30_000;
 }

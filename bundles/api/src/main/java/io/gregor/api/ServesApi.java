@@ -9,7 +9,7 @@ import org.osgi.service.component.annotations.ComponentPropertyType;
 /**
  * Declares which API keys a {@link RequestHandler} serves, and in which roles. Put it on the component class, next to
  * {@code @Component}. The elements become the service properties {@code api.key}, {@code role},
- * {@code api.min.version}, {@code api.max.version} and {@code api.brief}.
+ * {@code api.min.version}, {@code api.max.version}, {@code api.brief} and {@code api.errors}.
  */
 @ComponentPropertyType
 @Retention(RetentionPolicy.CLASS)
@@ -52,4 +52,13 @@ public @interface ServesApi {
      * @return true if the handler never blocks
      */
     boolean api_brief() default false;
+
+    /**
+     * Whether the responses of a new API key can carry an error. The node then begins each response body with Kafka's
+     * error code (INT16) and a message (COMPACT_NULLABLE_STRING). The handler's bytes follow if the code is 0. An
+     * exception, {@link Request#respondError} and a filter's refusal no longer close the connection.
+     *
+     * @return true to add both fields
+     */
+    boolean api_errors() default false;
 }

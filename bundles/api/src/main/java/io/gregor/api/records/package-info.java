@@ -1,6 +1,9 @@
-/** Lets filters change records without losing the metadata of their batches. These classes need no running node. */
+/**
+ * Record filters: implement {@link io.gregor.api.records.RecordFilter} to check, change or hide the records of a topic.
+ * The classes named {@code Edited…} let a request filter change records, and need no running node.
+ */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package io.gregor.api.records;
 

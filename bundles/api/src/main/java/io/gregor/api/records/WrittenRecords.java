@@ -1,0 +1,40 @@
+package io.gregor.api.records;
+
+import org.osgi.annotation.versioning.ProviderType;
+
+/** The batch that a producer sends to one partition. Owned by the thread of the call. */
+@ProviderType
+public interface WrittenRecords extends FilteredRecords {
+
+    /**
+     * Marks a record as bad. Nothing of the batch is stored, and the producer gets INVALID_RECORD with the index and
+     * the reason of each bad record (KIP-467). The request's other partitions go on.
+     *
+     * @param record one of these records; a second reason for it is ignored
+     * @param reason up to 1,000 characters; once a batch has 64,000 characters of reasons, only indexes are sent
+     * @throws IllegalArgumentException if the record is not one of these
+     */
+    void refuse(FilteredRecord record, String reason);
+
+    /**
+     * The id of an idempotent or transactional producer. With the epoch and {@link FilteredRecord#sequence}, it
+     * identifies a record across retries.
+     *
+     * @return the id, or -1
+     */
+    long producerId();
+
+    /**
+     * The epoch of the producer id.
+     *
+     * @return the epoch, or -1
+     */
+    short producerEpoch();
+
+    /**
+     * Whether the batch belongs to a transaction, which may still be aborted.
+     *
+     * @return the flag of the batch
+     */
+    boolean isTransactional();
+}
