@@ -2,11 +2,13 @@ package io.gregor.dispatch;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
+import io.gregor.api.records.RecordFilter;
 import io.gregor.dispatch.internal.RoleContext;
 import io.gregor.dispatch.internal.RoleDispatchView;
 import io.gregor.dispatch.internal.RoleParts;
 import io.gregor.dispatch.internal.ServiceObjects;
 import io.gregor.dispatch.internal.filter.BoundFilter;
+import io.gregor.dispatch.internal.filter.FilterKind;
 import io.gregor.dispatch.internal.handler.BoundHandler;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.dispatch.DispatchView;
@@ -55,6 +57,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class RoleDispatch implements SynchronousBundleListener {
     private final Handover handover;
     private final BundleContext context;
+    private final Role role;
     private final RoleParts parts;
     private final ServiceRegistrations services;
 
@@ -75,7 +78,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
         this.services = new ServiceRegistrations(bundles);
         this.context = bundles;
         Bundle system = bundles.getBundle(Constants.SYSTEM_BUNDLE_ID);
-        Role role = Role.of(properties);
+        role = Role.of(properties);
         BundleContext lasting = handover.lasting();
         parts = RoleParts.of(
                 new RoleContext(role, config, handlers.threads()),
@@ -154,7 +157,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
             policyOption = ReferencePolicyOption.GREEDY,
             updated = "changeFilter")
     void addFilter(ServiceReference<RequestFilter> filter) {
-        parts.filters().add(filter);
+        parts.filters().add(filter, FilterKind.REQUESTS);
     }
 
     void changeFilter(ServiceReference<RequestFilter> filter) {
@@ -162,6 +165,27 @@ public final class RoleDispatch implements SynchronousBundleListener {
     }
 
     void removeFilter(ServiceReference<RequestFilter> filter) {
+        overlap.atEnd(() -> parts.filters().remove(filter));
+    }
+
+    @Reference(
+            name = "recordFilters",
+            service = RecordFilter.class,
+            cardinality = ReferenceCardinality.MULTIPLE,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY,
+            updated = "changeRecordFilter")
+    void addRecordFilter(ServiceReference<RecordFilter> filter) {
+        if (role == Role.BROKER) {
+            parts.filters().add(filter, FilterKind.RECORDS);
+        }
+    }
+
+    void changeRecordFilter(ServiceReference<RecordFilter> filter) {
+        parts.filters().change(filter);
+    }
+
+    void removeRecordFilter(ServiceReference<RecordFilter> filter) {
         overlap.atEnd(() -> parts.filters().remove(filter));
     }
 
@@ -208,12 +232,12 @@ public final class RoleDispatch implements SynchronousBundleListener {
     /** Immutable. Gets filters from the framework. */
     private record FilterSource(BundleContext bundles) implements BoundFilter.Source {
         @Override
-        public @Nullable RequestFilter open(ServiceReference<RequestFilter> reference) {
+        public @Nullable Object open(ServiceReference<?> reference) {
             return bundles.getService(reference);
         }
 
         @Override
-        public void close(ServiceReference<RequestFilter> reference) {
+        public void close(ServiceReference<?> reference) {
             bundles.ungetService(reference);
         }
     }

@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.api.FiltersApis;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.shell.internal.ApiName;
@@ -98,7 +99,7 @@ public final class FilterCommands implements CommandSet {
 
     private static Cell apis(FilterRow row) {
         List<String> names = row.keys().stream()
-                .map(key -> ApiName.of(key, Objects.toString(key)))
+                .map(key -> key == FiltersApis.ALL_APIS ? ALL : ApiName.of(key, Objects.toString(key)))
                 .toList();
         return new Cell(String.join(",", names), names);
     }

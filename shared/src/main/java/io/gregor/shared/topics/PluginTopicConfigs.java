@@ -18,11 +18,14 @@ public final class PluginTopicConfigs {
     /** The keys and values of each topic that has some. It depends only on the image's configs and topics. */
     public static Map<String, Map<String, String>> byTopic(MetadataImage image) {
         Map<String, Map<String, String>> found = new HashMap<>();
-        image.configs().resourceData().forEach((resource, config) -> config.data().forEach((key, value) -> {
-            if (resource.type() == ConfigResource.Type.TOPIC && (key.startsWith(FILTER) || key.startsWith(PLUGIN))) {
-                found.computeIfAbsent(resource.name(), topic -> new HashMap<>()).put(key, value);
-            }
-        }));
+        image.configs().resourceData().forEach((resource, config) -> config.data()
+                .forEach((key, value) -> {
+                    if (resource.type() == ConfigResource.Type.TOPIC
+                            && (key.startsWith(FILTER) || key.startsWith(PLUGIN))) {
+                        found.computeIfAbsent(resource.name(), topic -> new HashMap<>())
+                                .put(key, value);
+                    }
+                }));
         return found;
     }
 

@@ -5,7 +5,9 @@ import io.gregor.api.RequestHandler;
 import io.gregor.dispatch.internal.filter.AllocatedBytes;
 import io.gregor.dispatch.internal.filter.BoundFilter;
 import io.gregor.dispatch.internal.filter.FilterBeans;
+import io.gregor.dispatch.internal.filter.FilterKind;
 import io.gregor.dispatch.internal.filter.FilterRegistry;
+import io.gregor.dispatch.internal.filter.FilterWaits;
 import io.gregor.dispatch.internal.filter.FilterWatchdog;
 import io.gregor.dispatch.internal.handler.ApiTableBuilder;
 import io.gregor.dispatch.internal.handler.BoundHandler;
@@ -35,7 +37,12 @@ final class BenchedDispatch {
         FilterWatchdog watchdog =
                 new FilterWatchdog("benchmark-watch", Thread::getName, System::nanoTime, AllocatedBytes::ofThisThread);
         Beans beans = new Beans(new AbstractConfig(new ConfigDef(), Map.of()));
-        filters = new FilterRegistry(new Filters(), servingStates::of, watchdog, new FilterBeans(beans, "benchmark"));
+        filters = new FilterRegistry(
+                new Filters(),
+                servingStates::of,
+                watchdog,
+                new FilterWaits((delayMs, work) -> {}, () -> 0, 0),
+                new FilterBeans(beans, "benchmark"));
         HandlerWaitPolicy waitPolicy = new HandlerWaitPolicy(servingStates, System::nanoTime, () -> false, 0);
         handlers = new HandlerRegistry(
                 new HandlerBundles(new Handlers()),
@@ -55,7 +62,7 @@ final class BenchedDispatch {
     }
 
     void filter(short key, RequestFilter filter) {
-        filters.add(reference(key, filter));
+        filters.add(reference(key, filter), FilterKind.REQUESTS);
     }
 
     private <S> BenchedReference<S> reference(short key, S service) {
@@ -81,11 +88,11 @@ final class BenchedDispatch {
     /** Immutable. */
     private record Filters() implements BoundFilter.Source {
         @Override
-        public RequestFilter open(ServiceReference<RequestFilter> reference) {
+        public Object open(ServiceReference<?> reference) {
             return ((BenchedReference<RequestFilter>) reference).service();
         }
 
         @Override
-        public void close(ServiceReference<RequestFilter> reference) {}
+        public void close(ServiceReference<?> reference) {}
     }
 }

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The records that a consumer is about to get from one partition. They include those that the consumer will skip:
- * aborted ones, and those before its offset in the first batch. Owned by the thread of the call.
+ * The records that a consumer is about to get from one partition. They may include some that it will skip, such as
+ * those before its offset in the first batch. Owned by the thread of the call.
  */
 @ProviderType
 public interface FetchedRecords extends FilteredRecords {

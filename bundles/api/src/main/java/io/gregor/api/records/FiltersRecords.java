@@ -41,6 +41,15 @@ public @interface FiltersRecords {
     String filter_fails() default "closed";
 
     /**
+     * A promise that {@link RecordFilter#filterWrite} only computes, for about as long as the append takes. It never
+     * blocks, and the filter never suspends. A network thread may then call it on the bytes as they were received,
+     * which saves a copy and a change of threads. That thread's other connections wait meanwhile.
+     *
+     * @return true if the filter keeps this promise
+     */
+    boolean filter_brief() default false;
+
+    /**
      * The time budget of one call. A slower call is recorded as a fault, but its result is applied.
      *
      * @return milliseconds, 1 or more

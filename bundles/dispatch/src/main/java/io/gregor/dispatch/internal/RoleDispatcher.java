@@ -18,6 +18,7 @@ import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.request.RequestTrace;
 import io.gregor.dispatch.internal.request.ResponseFilters;
 import io.gregor.dispatch.internal.thread.RequestChannel;
+import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RequestRouter;
 import io.gregor.internal.node.EngineThread;
 import java.nio.ByteBuffer;
@@ -29,7 +30,9 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.common.RequestLocal;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,10 +67,13 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     public void serve(DispatchedRequest request) {
         ServedApi api = registry.table().find(request.apiKey());
         FilterChain filters = api == null ? null : api.filters();
+        if (api != null && api.kafkaApi() == null) {
+            request.response().errorFields(api.hasErrorFields(request));
+        }
         if (filters == null) {
             handle(request, request.isEmbedded() ? nowNs() : 0);
         } else if (filters.passes(request)) {
-            handle(request, request.isEmbedded() ? nowNs() : request.response().handlerStartNs());
+            handle(request);
             leaveFilters(request);
         }
     }
@@ -79,6 +85,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     boolean serveInline(DispatchedRequest request, ApiTable table, ServedApi api) {
         BoundHandler bound = Objects.requireNonNull(api.handler());
         request.begin(RequestLocal.noCaching());
+        request.response().markInline();
         boolean isServed = bound.gate().enter() && serveIn(bound, request, table, 0);
         if (isServed) {
             request.end();
@@ -91,6 +98,16 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
         if (filters != null) {
             filters.leave();
         }
+    }
+
+    @Override
+    public @Nullable RecordFilters recordFilters(DispatchedRequest request, MetadataImage image) {
+        return registry.filters().recordFilters(request, image);
+    }
+
+    @Override
+    public void handle(DispatchedRequest request) {
+        handle(request, nowNs());
     }
 
     /**
@@ -122,7 +139,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     /** A resumed request skips the filters, which have seen it. Returns false if a new table has ended the wait. */
     private boolean park(DispatchedRequest request, ServedApi api) {
         ParkedRequests parked = api.waiting();
-        return parked != null && parked.add(request, () -> request.later(() -> handle(request, nowNs())));
+        return parked != null && parked.add(request, () -> request.later(() -> handle(request)));
     }
 
     private boolean serveIn(BoundHandler bound, DispatchedRequest request, ApiTable table, long handlerStartNs) {
@@ -136,6 +153,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
                 return false;
             }
             request.response().handlerStarts(bound.bundle(), handlerStartNs);
+            request.response().errorFields(bound.hasErrorFields() && request.parsedBody() == null);
             bound.bundle().call(handler, request);
         } catch (Throwable fault) {
             ServedApi api = table.find(request.apiKey());

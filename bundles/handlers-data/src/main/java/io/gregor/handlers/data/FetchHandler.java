@@ -5,6 +5,7 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.data.internal.ByteQuotas;
 import io.gregor.handlers.data.internal.FetchResponseBuilder;
+import io.gregor.handlers.data.internal.FilteredFetch;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.InlineHandler;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -111,23 +113,36 @@ public final class FetchHandler implements InlineHandler {
         Runnable forceComplete = null;
         if (fetch.isFromFollower() && !isRefused && session instanceof FetchContext.IncrementalFetchContext) {
             forceComplete = replicas.fetchInSession(
-                    params(fetch, context),
+                    params(fetch, context, maxBytes),
                     new SessionFetch(fetch.metadata(), session, changed, !forgotten.isEmpty()),
                     (requested, read) -> respond(request, fetch, builder, requested, read));
         } else {
             List<PartitionFetch> requested = isRefused
                     ? refuseAll(session, builder)
                     : allowed(context, fetch.isFromFollower(), cache, session, builder);
-            if (requested.isEmpty()) {
-                respond(request, fetch, builder, requested, List.of());
-            } else {
-                forceComplete = replicas.fetch(
-                        params(fetch, context), requested, read -> respond(request, fetch, builder, requested, read));
-            }
+            forceComplete = read(request, fetch, builder, requested);
         }
         if (forceComplete != null) {
             request.onForceComplete(forceComplete);
         }
+    }
+
+    /** Returns the action that ends the wait, if the fetch waits. */
+    private @Nullable Runnable read(
+            Request request, FetchRequest fetch, FetchResponseBuilder builder, List<PartitionFetch> requested) {
+        Consumer<List<FetchPartitionData>> respond = read -> respond(request, fetch, builder, requested, read);
+        Consumer<List<FetchPartitionData>> done = respond;
+        int limitBytes = maxBytes;
+        if (!fetch.isFromFollower()) {
+            FilteredFetch filtered = new FilteredFetch(request, metadata, requested, builder);
+            limitBytes = Math.min(limitBytes, filtered.maxBytes());
+            done = read -> filtered.filter(read, respond);
+        }
+        if (requested.isEmpty()) {
+            done.accept(List.of());
+            return null;
+        }
+        return replicas.fetch(params(fetch, request.context(), limitBytes), requested, done);
     }
 
     private void respond(
@@ -220,9 +235,9 @@ public final class FetchHandler implements InlineHandler {
         return partition.topic();
     }
 
-    private FetchParams params(FetchRequest fetch, RequestContext context) {
+    private FetchParams params(FetchRequest fetch, RequestContext context, int limitBytes) {
         int ofQuota = fetch.isFromFollower() ? Integer.MAX_VALUE : ByteQuotas.maxFetchBytes(quotas, context);
-        int atMost = Math.min(Math.min(fetch.maxBytes(), maxBytes), ofQuota);
+        int atMost = Math.min(Math.min(fetch.maxBytes(), limitBytes), ofQuota);
         Optional<ClientMetadata> client = fetch.version() >= FOLLOWER_READS
                 ? Optional.of(new ClientMetadata.DefaultClientMetadata(
                         fetch.rackId(),

@@ -5,12 +5,15 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.data.internal.BatchHeaders;
 import io.gregor.handlers.data.internal.ByteQuotas;
+import io.gregor.handlers.data.internal.FilteredWrites;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
 import io.gregor.handlers.data.internal.PlainAppends;
 import io.gregor.handlers.data.internal.ProduceResponseBuilder;
+import io.gregor.handlers.data.internal.RecordFiltering;
 import io.gregor.handlers.data.internal.TransactionalBatches;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.InlineHandler;
+import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.quota.ClientQuotas;
@@ -55,8 +58,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Shared: handler threads and processors. Appends records to the partitions that this broker leads. Transactional
- * records are appended after the transaction coordinator has verified the transaction; no thread blocks meanwhile.
+ * Shared: handler threads and processors. Appends records to the partitions that this broker leads, after
+ * their record filters, and after the coordinator has verified their transaction. No thread blocks meanwhile.
  */
 @Component(
         service = RequestHandler.class,
@@ -97,7 +100,8 @@ public final class ProduceHandler implements InlineHandler {
     public boolean runsInline(Request request) {
         return authorization.decidesInMemory()
                 && !replicas.hasPluginSelector()
-                && PlainAppends.areAll(request.body(ProduceRequest.class), metadata.cache(), replicas);
+                && PlainAppends.areAll(request.body(ProduceRequest.class), metadata.cache(), replicas)
+                && FilteredWrites.areBrief(request, metadata);
     }
 
     @Override
@@ -142,6 +146,15 @@ public final class ProduceHandler implements InlineHandler {
                     return;
                 }
             }
+            RecordFilters filters = RecordFiltering.of(request, metadata);
+            if (filters == null) {
+                store();
+            } else {
+                FilteredWrites.filter(filters, replicas, accepted, this::store);
+            }
+        }
+
+        private void store() {
             if (accepted.isEmpty()) {
                 respond();
             } else if (mayTransact) {

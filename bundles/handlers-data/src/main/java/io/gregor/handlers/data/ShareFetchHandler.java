@@ -4,6 +4,7 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.data.internal.ByteQuotas;
+import io.gregor.handlers.data.internal.FilteredShareFetch;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
 import io.gregor.handlers.data.internal.ShareAcknowledgements;
 import io.gregor.handlers.data.internal.ShareFetchResponseBuilder;
@@ -158,7 +159,12 @@ public final class ShareFetchHandler implements RequestHandler {
             fetched.complete(Map.of());
             return;
         }
-        Runnable forceComplete = shares.fetch(wanted(data, member, context), requested, fetched::complete);
+        FilteredShareFetch filtered = new FilteredShareFetch(request, metadata, shares, member, requested);
+        int limitBytes = Math.min(filtered.maxBytes(), ByteQuotas.maxFetchBytes(quotas, context));
+        Runnable forceComplete = shares.fetch(
+                wanted(data, member, limitBytes),
+                requested,
+                read -> filtered.filter(read, () -> fetched.complete(read)));
         if (forceComplete != null) {
             request.onForceComplete(forceComplete);
         }
@@ -203,8 +209,8 @@ public final class ShareFetchHandler implements RequestHandler {
                 .toList();
     }
 
-    private ShareFetchParams wanted(ShareFetchRequestData data, ShareSessionKey member, RequestContext context) {
-        int atMost = Math.min(Math.min(data.maxBytes(), maxBytes), ByteQuotas.maxFetchBytes(quotas, context));
+    private ShareFetchParams wanted(ShareFetchRequestData data, ShareSessionKey member, int limitBytes) {
+        int atMost = Math.min(Math.min(data.maxBytes(), maxBytes), limitBytes);
         return new ShareFetchParams(
                 member,
                 data.shareSessionEpoch(),

@@ -58,6 +58,11 @@ final class FakeShares implements SharePartitions {
         calls.add("close " + member.memberId());
     }
 
+    @Override
+    public void giveBack(ShareSessionKey member, TopicIdPartition partition, long first, long last) {
+        calls.add("give back " + first + "-" + last);
+    }
+
     /** Returns one record per partition. With {@code isWaiting}, completes without records when forced to. */
     @Override
     public @Nullable Runnable fetch(

@@ -28,6 +28,7 @@ import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
+import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.apache.kafka.storage.internals.log.RecordValidationStats;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
@@ -45,17 +46,27 @@ public interface Replicas {
      *
      * @param guard the guard of a verified transaction; {@link VerificationGuard#SENTINEL} if nothing was verified
      * @param transactionVersion for a marker, the protocol version of the transaction that it ends; otherwise 0
+     * @param refusal a filter's verdict, with which the append fails unless the batch is stored already
      */
     record PartitionRecords(
-            TopicIdPartition partition, MemoryRecords records, VerificationGuard guard, short transactionVersion) {
+            TopicIdPartition partition,
+            MemoryRecords records,
+            VerificationGuard guard,
+            short transactionVersion,
+            @Nullable RecordValidationException refusal) {
         /** Records that need no transaction verification. */
         public PartitionRecords(TopicIdPartition partition, MemoryRecords records) {
-            this(partition, records, VerificationGuard.SENTINEL, (short) 0);
+            this(partition, records, VerificationGuard.SENTINEL, (short) 0, null);
         }
 
         /** The same records with the guard of their verified transaction. */
         public PartitionRecords guardedBy(VerificationGuard verified) {
-            return new PartitionRecords(partition, records, verified, transactionVersion);
+            return new PartitionRecords(partition, records, verified, transactionVersion, refusal);
+        }
+
+        /** What the record filters have made of these records. */
+        public PartitionRecords filtered(MemoryRecords changed, @Nullable RecordValidationException verdict) {
+            return new PartitionRecords(partition, changed, guard, transactionVersion, verdict);
         }
     }
 

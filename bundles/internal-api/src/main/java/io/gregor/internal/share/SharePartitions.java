@@ -75,6 +75,9 @@ public interface SharePartitions {
     /** Closes a session and releases the records that the member has acquired. */
     void closeSession(ShareSessionKey member);
 
+    /** Makes the offsets available that a member has acquired but is not sent, without counting a delivery. */
+    void giveBack(ShareSessionKey member, TopicIdPartition partition, long first, long last);
+
     /**
      * Acquires records for a member. The fetch is delayed until there are enough bytes or it times out.
      *

@@ -1,13 +1,8 @@
 package io.gregor.share.internal;
 
+import io.gregor.shared.fetch.AbortedBatches;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.Set;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
@@ -22,23 +17,14 @@ final class ReadBatches {
      * @param enough the scan stops after this many offsets
      */
     static List<ReadBatch> of(FetchPartitionData read, long enough) {
-        Queue<AbortedTransaction> begun = aborted(read);
-        Set<Long> aborting = new HashSet<>();
+        AbortedBatches aborted = new AbortedBatches(read.abortedTransactions.orElse(List.of()));
         List<ReadBatch> batches = new ArrayList<>();
         int position = 0;
         long offsets = 0;
         for (RecordBatch batch : read.records.batches()) {
-            while (!begun.isEmpty() && begun.peek().firstOffset() <= batch.lastOffset()) {
-                aborting.add(begun.remove().producerId());
-            }
-            boolean isControl = batch.isControlBatch();
-            boolean isAborted = batch.isTransactional() && aborting.contains(batch.producerId());
-            if (isControl) {
-                aborting.remove(batch.producerId());
-            }
+            boolean isDelivered = !aborted.isAborted(batch) && !batch.isControlBatch();
             int size = batch.sizeInBytes();
-            batches.add(
-                    new ReadBatch(batch.baseOffset(), batch.lastOffset(), position, size, !isControl && !isAborted));
+            batches.add(new ReadBatch(batch.baseOffset(), batch.lastOffset(), position, size, isDelivered));
             position += size;
             offsets += batch.lastOffset() - batch.baseOffset() + 1;
             if (offsets >= enough) {
@@ -46,13 +32,6 @@ final class ReadBatches {
             }
         }
         return batches;
-    }
-
-    private static Queue<AbortedTransaction> aborted(FetchPartitionData read) {
-        Queue<AbortedTransaction> ordered =
-                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        read.abortedTransactions.ifPresent(ordered::addAll);
-        return ordered;
     }
 
     /** Slices out the whole batches that contain the acquired records, without copying. */

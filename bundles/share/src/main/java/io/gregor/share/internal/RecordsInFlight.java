@@ -159,6 +159,17 @@ final class RecordsInFlight {
         return change;
     }
 
+    /** Undoes an acquisition. That was not persisted, so the change is empty. */
+    StateChange giveBack(String member, long first, long last) {
+        for (InFlightRange range : ranges.within(first, last)) {
+            if (range.isHeldBy(member)) {
+                settle(range, RecordState.AVAILABLE, range.deliveryCount() - 1);
+            }
+        }
+        ranges.join(first, last);
+        return new StateChange();
+    }
+
     private void releaseRange(StateChange change, InFlightRange range, int deliveryCount, DeliveryLimits limits) {
         RecordState now =
                 range.last() < window.floor() ? RecordState.ARCHIVED : limits.stateAfterRelease(deliveryCount);

@@ -67,6 +67,14 @@ public final class SharePartitionManager implements SharePartitions, ShareGroupL
     }
 
     @Override
+    public void giveBack(ShareSessionKey member, TopicIdPartition partition, long first, long last) {
+        SharePartition found = partitions.get(new SharePartitionKey(member.groupId(), partition));
+        if (found != null && found.apply(inFlight -> inFlight.giveBack(member.memberId(), first, last)) != null) {
+            found.writeAndWake();
+        }
+    }
+
+    @Override
     public @Nullable Runnable fetch(
             ShareFetchParams wanted,
             List<TopicIdPartition> requested,

@@ -31,6 +31,17 @@ class RecordsInFlightTest extends RecordsInFlightFixture {
     }
 
     @Test
+    void recordsThatAreGivenBackHaveNotBeenDelivered() {
+        acquire("a", 100, 0, batch(0, 4));
+        acquire("b", 100, 5, batch(5, 9));
+
+        StateChange change = records.giveBack("a", 2, 9);
+
+        assertThat(change.isEmpty()).isTrue();
+        assertThat(ranges(acquire("c", 100, 2, batch(0, 9)))).isEqualTo("2-4x1");
+    }
+
+    @Test
     void leavesWhatMembersHaveWhenTheLogStartMoves() {
         acquire("a", 100, 0, batch(0, 4));
         write(acknowledge("a", of(0, 1, RELEASE)));

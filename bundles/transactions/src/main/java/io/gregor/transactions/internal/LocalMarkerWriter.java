@@ -88,7 +88,7 @@ public final class LocalMarkerWriter implements TransactionMarkers {
                 : ControlRecordType.ABORT;
         MemoryRecords records = MemoryRecords.withEndTransactionMarker(
                 marker.producerId(), marker.producerEpoch(), new EndTransactionMarker(type, marker.coordinatorEpoch()));
-        return new PartitionRecords(partition, records, VerificationGuard.SENTINEL, marker.transactionVersion());
+        return new PartitionRecords(partition, records, VerificationGuard.SENTINEL, marker.transactionVersion(), null);
     }
 
     private CompletableFuture<Errors> endOffsets(TxnMarkerEntry marker, TopicPartition partition) {

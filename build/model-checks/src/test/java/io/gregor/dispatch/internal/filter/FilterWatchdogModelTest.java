@@ -28,13 +28,13 @@ class FilterWatchdogModelTest {
             .ignore(
                     "FilterBeans|FilterAccounts|FilterCircuitBreaker|FilterSettings|FakeReference|ResponseState|RequestCall",
                     ".*")
-            .ignore("BoundFilter", "recordCall|giveUp|name|filter|seesRequests|seesResponses")
+            .ignore("BoundFilter", "recordCall|giveUp|name|inService|seesRequests|seesResponses")
             .ignore(".*", "watchdogThread|nowNs")
             .atomic("FilterRegistry", "bind|chain|takeOut")
             .include(BoundFilter.class)
             .include(FilterChain.class)
             .atomic("DispatchedRequest", "later")
-            .uninterrupted("FilterExecution", ".*")
+            .uninterrupted("FilterExecution|FilterCall", ".*")
             .uninterrupted("FilterWatchdog", "sleep");
 
     /** One request and one filter. The clock of the watchdog thread is an hour ahead, so every call that it sees is overdue. */
@@ -51,8 +51,12 @@ class FilterWatchdogModelTest {
         final FakeReference<RequestFilter> reference =
                 new FakeReference<>(1, 0, Map.of("api.key", (int) ApiKeys.HEARTBEAT.id));
         private final FilterWatchdog watchdog = new FilterWatchdog(WATCHDOG, this::replace, Race::nowNs, () -> 0);
-        final FilterRegistry registry =
-                new FilterRegistry(this, any -> ServingState.LIVE, watchdog, new FilterBeans(NO_BEANS, "broker"));
+        final FilterRegistry registry = new FilterRegistry(
+                this,
+                any -> ServingState.LIVE,
+                watchdog,
+                new FilterWaits((delayMs, work) -> {}, () -> 0, 0),
+                new FilterBeans(NO_BEANS, "broker"));
 
         /** How many threads have gone on with the request. */
         private final AtomicInteger owners = new AtomicInteger();
@@ -63,7 +67,7 @@ class FilterWatchdogModelTest {
 
         /** Adds the filter, which starts the watchdog thread. */
         final FilterChain addFilter() throws ReflectiveOperationException {
-            registry.add(reference);
+            registry.add(reference, FilterKind.REQUESTS);
             watchdogThread = watchdogThread();
             return registry.chain(ApiKeys.HEARTBEAT.id);
         }
@@ -91,12 +95,12 @@ class FilterWatchdogModelTest {
         }
 
         @Override
-        public RequestFilter open(ServiceReference<RequestFilter> opened) {
+        public Object open(ServiceReference<?> opened) {
             return this;
         }
 
         @Override
-        public void close(ServiceReference<RequestFilter> closed) {}
+        public void close(ServiceReference<?> closed) {}
 
         private String replace(Thread lost) {
             replaced.set();

@@ -1,9 +1,8 @@
 package io.gregor.dispatch.internal.filter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.api.FilteredRequest;
-import io.gregor.api.FilteredResponse;
-import io.gregor.api.RequestFilter;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +20,16 @@ public final class BoundFilter {
     public interface Source {
         /** The service object; null if it cannot be created. */
         @Nullable
-        RequestFilter open(ServiceReference<RequestFilter> reference);
+        Object open(ServiceReference<?> reference);
 
         /** The service object is no longer used. */
-        void close(ServiceReference<RequestFilter> reference);
+        void close(ServiceReference<?> reference);
     }
 
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.BoundFilter");
     private static final long NS_PER_MS = 1_000_000L;
 
-    private final ServiceReference<RequestFilter> reference;
+    private final ServiceReference<?> reference;
     private final Source source;
     private final @Nullable Bundle bundle;
     private final String bundleTitle;
@@ -43,28 +42,29 @@ public final class BoundFilter {
     private volatile boolean used = true;
     private volatile boolean gone;
     private volatile boolean onTrial;
-    private volatile @Nullable RequestFilter filter;
-    private boolean seesRequests;
-    private boolean seesResponses;
+    private volatile @Nullable Object filter;
+    private volatile boolean seesRequests = true;
+    private volatile boolean seesResponses = true;
 
     private volatile Runnable onIdle = () -> {};
 
     @GuardedBy("this")
     private boolean opened;
 
-    BoundFilter(ServiceReference<RequestFilter> reference, Source source, FilterOrder order, LongSupplier clockNs) {
+    BoundFilter(
+            ServiceReference<?> reference, FilterKind kind, Source source, FilterOrder order, LongSupplier clockNs) {
         this.reference = reference;
         this.source = source;
         this.order = order;
         this.bundle = reference.getBundle();
         this.bundleTitle = bundle == null ? "" : bundle.getSymbolicName() + " " + bundle.getVersion();
-        this.settings = FilterProperties.read(reference);
+        this.settings = FilterProperties.read(reference, kind);
         this.budget = settings.budget();
         this.circuitBreaker =
                 new FilterCircuitBreaker("filter=" + name() + " bundle=" + bundleTitle, settings, clockNs);
     }
 
-    ServiceReference<RequestFilter> reference() {
+    ServiceReference<?> reference() {
         return reference;
     }
 
@@ -116,6 +116,8 @@ public final class BoundFilter {
         metrics.fault();
         if (thrown == null && ns > budget.timeNs()) {
             circuitBreaker.slowCall(apiKey, ns, fault);
+        } else if (thrown != null && settings.kind() == FilterKind.RECORDS) {
+            circuitBreaker.log(apiKey, fault);
         } else {
             circuitBreaker.fault(apiKey, fault);
         }
@@ -124,8 +126,15 @@ public final class BoundFilter {
         }
     }
 
+    /** Records a wait that failed. It held no thread, so the filter stays in service. */
+    void recordFailure(short apiKey, String what) {
+        metrics.fault();
+        circuitBreaker.log(apiKey, what);
+    }
+
     /** Records a call that did not return, and trips the circuit breaker. */
-    void giveUp(short apiKey, long ns, String thread) {
+    void giveUp(short apiKey, long ns, Thread lost, String thread) {
+        circuitBreaker.lost(lost);
         metrics.call(ns, 0);
         metrics.fault();
         circuitBreaker.trip(
@@ -158,25 +167,49 @@ public final class BoundFilter {
         return gone;
     }
 
-    /** Counts a request whose response the filter will see. */
-    void awaitResponse() {
+    /** Counts a request that comes back to the filter, with its response or after a suspension. */
+    void beginWait() {
         inFlight.increment();
     }
 
-    /** Ends the wait that {@link #awaitResponse} began. */
-    void responseSeen() {
+    /** Ends the wait that {@link #beginWait} began. */
+    void endWait() {
         inFlight.decrement();
     }
 
-    /** The number of requests whose responses the filter still waits for. */
+    /** The number of requests that will come back to the filter. */
     long inFlight() {
         return Math.max(0, inFlight.sum());
     }
 
-    /** The service object; null if it is unregistered or cannot be created. The latter trips the circuit breaker. */
+    /** Whether both are the same filter, also across a replacement. A request passes only one of them. */
+    boolean isVersionOf(BoundFilter other) {
+        return reference.equals(other.reference)
+                || (order.place() == other.order.place() && !Objects.equals(bundle, other.bundle));
+    }
+
+    /** Whether a version of this filter is in the list. */
+    boolean isAmong(List<BoundFilter> filters) {
+        for (BoundFilter other : filters) {
+            if (isVersionOf(other)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a processor may call it. Its activation could block. */
+    boolean isBrief() {
+        return settings.isBrief() && filter != null;
+    }
+
+    /** The service object; null if it is out, unregistered or cannot be created. The last trips the circuit breaker. */
     @Nullable
-    RequestFilter filter(short apiKey) {
-        RequestFilter found = filter;
+    Object inService(short apiKey) {
+        if (circuitBreaker.reason() != null) {
+            return null;
+        }
+        Object found = filter;
         return found != null ? found : open(apiKey);
     }
 
@@ -185,7 +218,7 @@ public final class BoundFilter {
         onIdle = work;
     }
 
-    private @Nullable RequestFilter open(short apiKey) {
+    private @Nullable Object open(short apiKey) {
         boolean isFirst;
         synchronized (this) {
             isFirst = !opened;
@@ -202,11 +235,11 @@ public final class BoundFilter {
     @GuardedBy("this")
     private void make(short apiKey) {
         try {
-            RequestFilter made = source.open(reference);
+            Object made = source.open(reference);
             if (made != null) {
                 opened = true;
-                seesRequests = overrides(made, "filterRequest", FilteredRequest.class);
-                seesResponses = overrides(made, "filterResponse", FilteredResponse.class);
+                seesRequests = settings.kind().seesRequests(made);
+                seesResponses = settings.kind().seesResponses(made);
                 filter = made;
             } else if (!gone) {
                 circuitBreaker.trip(apiKey, "its component could not be activated; the log has the cause");
@@ -217,21 +250,12 @@ public final class BoundFilter {
         }
     }
 
-    /** Whether the filter overrides a method. Assumes so if reflection fails. */
-    private static boolean overrides(RequestFilter filter, String method, Class<?> parameter) {
-        try {
-            return filter.getClass().getMethod(method, parameter).getDeclaringClass() != RequestFilter.class;
-        } catch (NoSuchMethodException | LinkageError unknown) {
-            return true;
-        }
-    }
-
-    /** Whether the filter overrides {@code filterRequest}. Valid once the service object exists. */
+    /** Whether the filter overrides {@code filterRequest} or {@code filterWrite}. True until the service object exists. */
     boolean seesRequests() {
         return seesRequests;
     }
 
-    /** Whether the filter overrides {@code filterResponse}. Valid once the service object exists. */
+    /** Whether the filter overrides {@code filterResponse} or {@code filterRead}. True until the service object exists. */
     boolean seesResponses() {
         return seesResponses;
     }

@@ -28,9 +28,7 @@ final class CurrentFilterCall {
     private final LongSupplier allocatedBytes;
     private volatile long number;
     private long ownNumber;
-    private @Nullable BoundFilter filter;
-    private @Nullable FilterExecution execution;
-    private int at;
+    private @Nullable FilterCall call;
     private long startNs;
     private long startBytes;
     private long callNs;
@@ -53,11 +51,9 @@ final class CurrentFilterCall {
         return thread;
     }
 
-    /** Marks the start of a call. {@code place} is the filter's index in the execution. */
-    void begin(BoundFilter called, FilterExecution of, int place) {
-        filter = called;
-        execution = of;
-        at = place;
+    /** Marks the start of a call. */
+    void begin(FilterCall begun) {
+        call = begun;
         startNs = clockNs.getAsLong();
         ownNumber++;
         number = ownNumber;
@@ -79,8 +75,7 @@ final class CurrentFilterCall {
         if (!NUMBER.compareAndSet(this, inside, ownNumber)) {
             return false;
         }
-        filter = null;
-        execution = null;
+        call = null;
         return true;
     }
 
@@ -110,7 +105,8 @@ final class CurrentFilterCall {
 
     /** Whether the thread is in this filter. Any thread. */
     boolean isIn(BoundFilter asked) {
-        return isInside(number) && filter == asked;
+        FilterCall called = isInside(number) ? call : null;
+        return called != null && called.filter() == asked;
     }
 
     /**
@@ -119,9 +115,11 @@ final class CurrentFilterCall {
      */
     long leftNs(long nowNs) {
         long seen = number;
-        BoundFilter called = filter;
+        FilterCall called = call;
         long sinceNs = startNs;
-        return isInside(seen) && called != null && number == seen ? called.limitNs() - (nowNs - sinceNs) : NO_CALL;
+        return isInside(seen) && called != null && number == seen
+                ? called.filter().limitNs() - (nowNs - sinceNs)
+                : NO_CALL;
     }
 
     /** Whether a call is running or has run since the last check. Watchdog thread only. */
@@ -139,24 +137,23 @@ final class CurrentFilterCall {
     @Nullable
     LostCall take(long nowNs) {
         long seen = number;
-        BoundFilter called = filter;
-        FilterExecution of = execution;
-        int place = at;
+        FilterCall called = call;
         long tookNs = nowNs - startNs;
-        if (!isInside(seen) || seen != seenNumber || called == null || of == null || tookNs < called.limitNs()) {
+        if (!isInside(seen)
+                || seen != seenNumber
+                || called == null
+                || tookNs < called.filter().limitNs()) {
             return null;
         }
-        return NUMBER.compareAndSet(this, seen, TAKEN) ? new LostCall(thread, called, of, place, tookNs) : null;
+        return NUMBER.compareAndSet(this, seen, TAKEN) ? new LostCall(thread, called, tookNs) : null;
     }
 
     /**
      * A call that the watchdog abandoned. Immutable.
      *
      * @param thread the lost thread
-     * @param filter the filter in which the thread hangs
-     * @param execution the execution that the call belongs to
-     * @param at the filter's index in the execution
+     * @param call the call in which the thread hangs
      * @param ns how long the call has run
      */
-    record LostCall(Thread thread, BoundFilter filter, FilterExecution execution, int at, long ns) {}
+    record LostCall(Thread thread, FilterCall call, long ns) {}
 }

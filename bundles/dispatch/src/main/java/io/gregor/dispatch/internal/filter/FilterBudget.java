@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param allocatedBytes a call that allocates more is a fault
  * @param faults this many faults within the window trip the {@link FilterCircuitBreaker}
  * @param window the period in which faults are counted
+ * @param retry the first pause after which a tripped filter is tried again
  */
-record FilterBudget(long timeNs, long limitNs, long allocatedBytes, int faults, Duration window) {
+record FilterBudget(long timeNs, long limitNs, long allocatedBytes, int faults, Duration window, Duration retry) {
     private static final long NS_PER_MS = 1_000_000L;
 
     /** Describes how a call exceeded the budget; null if it did not. */

@@ -25,12 +25,12 @@ public final class FilterChain {
     }
 
     private final FilterRegistry registry;
-    private final short key;
+
     private final Stage[] stages;
 
-    FilterChain(FilterRegistry registry, short key, List<Stage> stages) {
+    FilterChain(FilterRegistry registry, List<Stage> stages) {
         this.registry = registry;
-        this.key = key;
+
         this.stages = stages.toArray(new Stage[0]);
     }
 
@@ -49,17 +49,11 @@ public final class FilterChain {
         return stages[at].covers(context) ? stages[at].filter() : null;
     }
 
-    /** The current chain of the same API key; null if the key no longer has filters. */
-    @Nullable
-    FilterChain current() {
-        return registry.chain(key);
-    }
-
-    /** Runs the filters on a request. Returns false if one responded or refused. Handler thread; never throws. */
+    /** Runs the filters on a request. Returns false if one responded, refused or waits. Handler thread; never throws. */
     public boolean passes(DispatchedRequest request) {
         for (Stage stage : stages) {
             if (stage.covers(request.context())) {
-                return new FilterExecution(request, registry.watchdog(), registry.topics(), stages.length).run(this);
+                return new FilterExecution(request, registry, this).run();
             }
         }
         return true;

@@ -3,6 +3,8 @@ package io.gregor.dispatch.internal.filter;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.dispatch.internal.request.NewApiKeys;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * {@code reason}.
  *
  * <pre>
- *  IN ──(too many faults, call abandoned, activation failed)──▶ OUT ──(reset)──▶ IN
+ *  IN ──(too many faults, call abandoned, activation failed)──▶ OUT ──(pause, reset)──▶ IN
  *  A filter with invalid properties starts OUT and cannot be reset.
  * </pre>
  */
@@ -23,6 +25,11 @@ final class FilterCircuitBreaker {
 
     /** The minimum time between two log lines about faults. */
     private static final Duration LOG_PAUSE = Duration.ofSeconds(10);
+
+    private static final int MAX_DOUBLINGS = 4;
+
+    /** A filter in which this many threads still hang is not tried again by itself. */
+    static final int MAX_LOST_THREADS = 16;
 
     private final String title;
     private final FilterSettings settings;
@@ -40,6 +47,14 @@ final class FilterCircuitBreaker {
     @GuardedBy("this")
     private long lastSlowEndNs;
 
+    @GuardedBy("this")
+    private int doublings = -1;
+
+    @GuardedBy("this")
+    private long backSinceNs;
+
+    private final List<Thread> lostThreads = new CopyOnWriteArrayList<>();
+    private volatile long retryNs;
     private volatile @Nullable String reason;
 
     /** @param title the filter's name and bundle, for the log */
@@ -61,10 +76,21 @@ final class FilterCircuitBreaker {
         }
     }
 
-    /** Why the filter is out of service; null if it is in service. */
+    /** Why the filter is out of service; null if it is in service, or returns to it now. */
     @Nullable
     String reason() {
+        if (reason != null && settings.wrong().isEmpty() && clockNs.getAsLong() - retryNs >= 0) {
+            lostThreads.removeIf(thread -> !thread.isAlive());
+            if (lostThreads.size() < MAX_LOST_THREADS) {
+                tryAgain();
+            }
+        }
         return reason;
+    }
+
+    /** Notes a thread that hangs in the filter. */
+    void lost(Thread thread) {
+        lostThreads.add(thread);
     }
 
     /** Records a slow call. Those that overlap are one fault, because a pause of the process delays them all. */
@@ -83,28 +109,46 @@ final class FilterCircuitBreaker {
     void fault(short apiKey, String what) {
         long nowNs = clockNs.getAsLong();
         boolean isTooMany;
-        boolean isLogged;
         int left;
-        int before;
         synchronized (this) {
             isTooMany = window.add(nowNs);
             left = settings.budget().faults() - window.count(nowNs);
-            isLogged = !isTooMany && nowNs - nextLineNs >= 0;
-            before = notLogged;
-            notLogged = isLogged ? 0 : notLogged + 1;
-            nextLineNs = isLogged ? nowNs + LOG_PAUSE.toNanos() : nextLineNs;
         }
         if (isTooMany) {
             trip(apiKey, tooMany(what));
-        } else if (isLogged) {
-            LOGGER.warn(
-                    "filter fault, {} more disable the filter: {} apiKey={} {}; notLogged={}; fix it or raise its budget",
-                    left,
-                    title,
-                    name(apiKey),
-                    what,
-                    before);
+        } else {
+            log(left + " more disable the filter", apiKey, what, "fix it or raise its budget");
         }
+    }
+
+    /** Logs a fault that does not count towards the limit. */
+    void log(short apiKey, String what) {
+        log(
+                settings.isClosed() ? "the client gets an error" : "the request passes without it",
+                apiKey,
+                what,
+                "fix the filter or what it depends on");
+    }
+
+    private void log(String effect, short apiKey, String what, String advice) {
+        long nowNs = clockNs.getAsLong();
+        int before;
+        synchronized (this) {
+            before = notLogged++;
+            if (nowNs - nextLineNs < 0) {
+                return;
+            }
+            notLogged = 0;
+            nextLineNs = nowNs + LOG_PAUSE.toNanos();
+        }
+        LOGGER.warn(
+                "filter fault, {}: {} apiKey={} {}; notLogged={}; {}",
+                effect,
+                title,
+                name(apiKey),
+                what,
+                before,
+                advice);
     }
 
     private String tooMany(String what) {
@@ -114,19 +158,26 @@ final class FilterCircuitBreaker {
 
     /** Takes the filter out of service at once. */
     void trip(short apiKey, String why) {
+        long nowNs = clockNs.getAsLong();
+        Duration pause;
         synchronized (this) {
             if (reason != null) {
                 return;
             }
+            boolean isRelapse = nowNs - backSinceNs < settings.budget().window().toNanos();
+            doublings = isRelapse ? Math.min(doublings + 1, MAX_DOUBLINGS) : 0;
+            pause = settings.budget().retry().multipliedBy(1L << doublings);
+            retryNs = nowNs + pause.toNanos();
             reason = why;
         }
         LOGGER.error(
                 "filter is out, {}: {} apiKey={} reason: {}; replace or restart its bundle, or try it again with"
-                        + " filter:reset",
+                        + " filter:reset; the node does so after pauseMs={}",
                 consequence(),
                 title,
                 name(apiKey),
-                why);
+                why,
+                pause.toMillis());
     }
 
     /**
@@ -139,6 +190,7 @@ final class FilterCircuitBreaker {
                 return false;
             }
             window.clear();
+            backSinceNs = clockNs.getAsLong();
             reason = null;
         }
         LOGGER.info("filter is tried again: {}", title);
@@ -146,7 +198,12 @@ final class FilterCircuitBreaker {
     }
 
     private String consequence() {
-        return settings.isClosed() ? "its requests are refused" : "requests pass without it";
+        return settings.isClosed()
+                ? (settings.kind() == FilterKind.REQUESTS && settings.topics().isEmpty()
+                                ? "its requests"
+                                : "its topics")
+                        + " are refused"
+                : "requests pass without it";
     }
 
     private static String name(short apiKey) {

@@ -1,244 +1,234 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.RequestFilter;
-import io.gregor.api.TopicNames;
+import io.gregor.dispatch.internal.filter.FilterCall.Outcome;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.PendingResponse;
 import io.gregor.dispatch.internal.request.ResponseFilters;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one request and its response through the filters. Handed from handler thread to handler thread with the request.
- * If a thread hangs in a filter, the watchdog takes the execution over.
+ * Runs one request and its response through the request filters. Handed from handler thread to handler thread with the
+ * request. If a thread hangs in a filter, the watchdog takes the execution over.
  */
-final class FilterExecution implements ResponseFilters {
-    /** The outcome of one filter for a request. */
-    private enum Step {
-        /** The request continues to the next filter. */
-        CONTINUE,
-        /** The filter responded or refused, or the watchdog abandoned the call. */
-        ENDED,
-        /** The filter is no longer used, so the chain has changed. */
-        CHANGED
-    }
-
+final class FilterExecution implements ResponseFilters, FilterCall.Owner {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.FilterPass");
 
-    /** The attachment that marks a bypassed filter. */
-    private static final Object BYPASSED = new Object();
-
     private final DispatchedRequest request;
-    private final FilterWatchdog watchdog;
-    private final TopicNames topics;
-    private BoundFilter[] filters;
-    private @Nullable Object[] attachments;
-    private int count;
-    private boolean awaitsResponse;
+    private final FilterRegistry registry;
+
+    /** The filters that the request has passed, and whose turn with the response has not ended. */
+    private final List<Passed> passed = new ArrayList<>(2);
+
+    private @Nullable FilterChain chain;
+    private int next;
+    private @Nullable RequestCall requestView;
+    private @Nullable ResponseCall responseView;
     private @Nullable Thread worker;
 
-    FilterExecution(DispatchedRequest request, FilterWatchdog watchdog, TopicNames topics, int filters) {
+    /** What a filter does with the response. */
+    private enum Turn {
+        NONE,
+        SEES,
+        /** It has failed closed, but the request named none of its topics. The response may. */
+        CLOSES
+    }
+
+    private record Passed(BoundFilter filter, Turn turn, @Nullable Object attachment) {}
+
+    FilterExecution(DispatchedRequest request, FilterRegistry registry, FilterChain chain) {
         this.request = request;
-        this.watchdog = watchdog;
-        this.topics = topics;
-        this.filters = new BoundFilter[filters];
-        this.attachments = new Object[filters];
+        this.registry = registry;
+        this.chain = chain;
     }
 
-    short apiKey() {
-        return request.apiKey();
-    }
-
-    /** Runs the chain on the request. Returns true if the request continues to its handler. */
-    boolean run(FilterChain first) {
+    /** Runs the chain on the request. Returns true if the caller continues with the handler. */
+    boolean run() {
         worker = Thread.currentThread();
         request.response().filters(this);
-        CurrentFilterCall slot = watchdog.slot();
-        FilterChain chain = first;
-        int at = 0;
-        while (chain != null && at < chain.size()) {
-            BoundFilter filter = chain.covering(at++, request.context());
-            Step step = filter == null || has(filter) ? Step.CONTINUE : see(filter, slot);
-            if (step == Step.ENDED) {
+        while (chain != null && next < chain.size()) {
+            BoundFilter filter = chain.covering(next++, request.context());
+            if (filter != null && !hasPassed(filter) && !filterRequest(filter)) {
                 return false;
             }
-            if (step == Step.CHANGED) {
-                chain = chain.current();
-                at = 0;
+        }
+        for (Passed one : passed) {
+            if (one.turn() != Turn.NONE) {
+                return true;
             }
         }
-        if (!awaitsResponse) {
-            request.response().filters(null);
-        }
+        request.response().filters(null);
         return true;
     }
 
-    private boolean has(BoundFilter filter) {
-        for (int i = 0; i < count; i++) {
-            if (filters[i] == filter) {
+    private boolean hasPassed(BoundFilter filter) {
+        for (Passed one : passed) {
+            if (one.filter().isVersionOf(filter)) {
                 return true;
             }
         }
         return false;
     }
 
-    private Step see(BoundFilter filter, CurrentFilterCall slot) {
-        RequestFilter object = filter.circuitBreaker().reason() == null ? filter.filter(apiKey()) : null;
-        if (object == null) {
-            return filter.isUsed() ? bypass(filter, "is out") : Step.CHANGED;
+    /** Like the methods that it calls, returns whether this thread goes on to the next filter. */
+    private boolean filterRequest(BoundFilter filter) {
+        if (!(filter.inService(request.apiKey()) instanceof RequestFilter object)) {
+            return filter.isUsed() ? bypass(filter, Errors.POLICY_VIOLATION, "is out") : restart();
         }
-        int at = add(filter);
-        if (filter.seesRequests()) {
-            slot.begin(filter, this, at);
-        }
-        if (!filter.isUsed()) {
-            return filter.seesRequests() && !slot.end() ? Step.ENDED : removeLast(Step.CHANGED);
-        }
-        if (!filter.seesRequests()) {
-            return Step.CONTINUE;
-        }
-        watchdog.begun();
-        return call(filter, object, slot, at);
-    }
-
-    private Step call(BoundFilter filter, RequestFilter object, CurrentFilterCall slot, int at) {
-        RequestCall call = new RequestCall(request, topics);
-        Throwable thrown = null;
-        try {
-            object.filterRequest(call);
-        } catch (Throwable fault) {
-            thrown = fault;
-        }
-        if (!slot.end()) {
-            return Step.ENDED;
-        }
-        request.response().filterReturned(slot.endNs());
-        filter.recordCall(apiKey(), slot.callNs(), slot.callBytes(), thrown);
-        if (thrown != null) {
-            removeLast(Step.CONTINUE);
-            return bypass(filter, "failed");
-        }
-        attachments[at] = call.attachment();
-        PendingResponse response = call.apply(filter.settings().isClosed());
-        if (response == null) {
-            return Step.CONTINUE;
-        }
-        end(response);
-        return Step.ENDED;
-    }
-
-    /** Skips a filter that cannot do its work, or refuses the request if the filter fails closed. */
-    private Step bypass(BoundFilter filter, String why) {
-        if (filter.settings().isClosed()) {
-            end(closed(filter, why));
-            return Step.ENDED;
-        }
-        int at = count;
-        grow();
-        filters[at] = filter;
-        attachments[at] = BYPASSED;
-        count++;
-        return Step.CONTINUE;
-    }
-
-    /** Clients retry after a closed connection, and a trial that fails is over by then. */
-    private PendingResponse closed(BoundFilter filter, String why) {
-        if (filter.isOnTrial()) {
-            return PendingResponse.closing();
-        }
-        return PendingResponse.refusal(
-                request, Errors.POLICY_VIOLATION, "a filter of this request " + why + ": " + filter.name());
-    }
-
-    private int add(BoundFilter filter) {
-        grow();
-        filters[count] = filter;
-        attachments[count] = null;
         if (filter.seesResponses()) {
-            filter.awaitResponse();
-            awaitsResponse = true;
+            filter.beginWait(); // before the check whether it is used, so that its drain cannot miss the request
         }
-        return count++;
+        passed.add(new Passed(filter, filter.seesResponses() ? Turn.SEES : Turn.NONE, null));
+        if (!filter.seesRequests()) {
+            return filter.isUsed() || afterRequest(Outcome.LEFT);
+        }
+        FilterCall call = new FilterCall(filter, request, registry, this);
+        RequestCall view = new RequestCall(request, registry.topics(), call);
+        requestView = view;
+        return afterRequest(call.run(() -> object.filterRequest(view), true));
     }
 
-    private Step removeLast(Step then) {
-        count--;
-        if (filters[count].seesResponses()) {
-            filters[count].responseSeen();
-        }
-        return then;
+    private boolean afterRequest(Outcome outcome) {
+        return switch (outcome) {
+            case RETURNED -> apply(Objects.requireNonNull(requestView));
+            case THREW -> bypass(removeLast(), Errors.POLICY_VIOLATION, "failed");
+            case UNANSWERED -> bypass(removeLast(), Errors.REQUEST_TIMED_OUT, "waited in vain");
+            case NO_ROOM -> end(refusal(removeLast(), Errors.REQUEST_TIMED_OUT, "has no room to wait"));
+            case LEFT -> {
+                removeLast();
+                yield restart();
+            }
+            case SUSPENDED, ABANDONED -> false;
+        };
     }
 
-    private void grow() {
-        if (count == filters.length) {
-            filters = Arrays.copyOf(filters, count + 4);
-            attachments = Arrays.copyOf(attachments, count + 4);
+    private boolean apply(RequestCall view) {
+        Passed last = last();
+        passed.set(passed.size() - 1, new Passed(last.filter(), last.turn(), view.attachment()));
+        requestView = null;
+        PendingResponse response = view.apply(last.filter().settings().isClosed());
+        return response == null || end(response);
+    }
+
+    private boolean restart() {
+        chain = registry.chain(request.apiKey());
+        next = 0;
+        return true;
+    }
+
+    /** Skips a filter that cannot do its work, or refuses what it guards if it fails closed. */
+    private boolean bypass(BoundFilter filter, Errors error, String why) {
+        Turn turn = Turn.NONE;
+        if (filter.settings().isClosed()) {
+            ClosedTopics closed = closedTopics(filter);
+            if (!closed.leaveToHandler(reason(filter, why))) {
+                if (closed.areInRequest()) {
+                    return end(closed(filter, error, why));
+                }
+                turn = filter.seesResponses() ? Turn.CLOSES : Turn.NONE;
+            }
         }
+        passed.add(new Passed(filter, turn, null));
+        return true;
     }
 
     /** Responds instead of the handler. The filters that saw the request see the response. */
-    private void end(PendingResponse response) {
+    private boolean end(PendingResponse response) {
         request.response().claim();
-        filterResponse(count, response);
+        filterResponse(response);
+        return false;
     }
 
     @Override
     public void respond(PendingResponse response) {
         if (worker == Thread.currentThread()) {
-            filterResponse(count, response);
+            filterResponse(response);
         } else {
-            request.later(() -> filterResponse(count, response));
+            request.later(() -> filterResponse(response));
         }
     }
 
-    /** Runs the filters below this index on the response, in reverse order, and then sends it. */
-    private void filterResponse(int before, PendingResponse given) {
-        CurrentFilterCall slot = watchdog.slot();
+    /** Runs the remaining filters on a response, in reverse order, and sends it. Null means that another thread does. */
+    private void filterResponse(@Nullable PendingResponse given) {
         PendingResponse response = given;
-        for (int at = before - 1; at >= 0 && !response.isClosing(); at--) {
-            if (attachments[at] != BYPASSED && filters[at].seesResponses()) {
-                PendingResponse next = see(at, response, slot);
-                if (next == null) {
-                    return;
-                }
-                response = next;
+        while (response != null && !response.isClosing() && !passed.isEmpty()) {
+            response = filterResponse(last(), response);
+        }
+        if (response != null) {
+            release();
+            deliver(response);
+        }
+    }
+
+    private @Nullable PendingResponse filterResponse(Passed one, PendingResponse response) {
+        if (one.turn() == Turn.NONE) {
+            removeLast();
+            return response;
+        }
+        if (one.turn() == Turn.SEES && one.filter().inService(request.apiKey()) instanceof RequestFilter object) {
+            FilterCall call = new FilterCall(one.filter(), request, registry, this);
+            ResponseCall view = new ResponseCall(request, registry.topics(), response, one.attachment(), call);
+            responseView = view;
+            return afterResponse(view, call.run(() -> object.filterResponse(view), false));
+        }
+        return withoutLast(response, Errors.POLICY_VIOLATION, "is out");
+    }
+
+    private @Nullable PendingResponse afterResponse(ResponseCall view, Outcome outcome) {
+        return switch (outcome) {
+            case RETURNED -> {
+                removeLast();
+                yield view.response();
             }
-        }
-        release();
-        deliver(response);
+            case THREW -> withoutLast(view.original(), Errors.POLICY_VIOLATION, "failed");
+            case LEFT -> withoutLast(view.original(), Errors.POLICY_VIOLATION, "has left");
+            case UNANSWERED -> withoutLast(view.original(), Errors.REQUEST_TIMED_OUT, "waited in vain");
+            case NO_ROOM -> refusal(removeLast(), Errors.REQUEST_TIMED_OUT, "has no room to wait");
+            case SUSPENDED, ABANDONED -> null;
+        };
     }
 
-    /** Runs one filter on the response and returns the result; null if the watchdog abandoned the call. */
-    private @Nullable PendingResponse see(int at, PendingResponse response, CurrentFilterCall slot) {
-        BoundFilter filter = filters[at];
-        RequestFilter object = filter.circuitBreaker().reason() == null ? filter.filter(apiKey()) : null;
-        if (object == null) {
-            return without(filter, response, "is out");
-        }
-        slot.begin(filter, this, at);
-        if (filter.isGone()) {
-            return slot.end() ? without(filter, response, "has left") : null;
-        }
-        watchdog.begun();
-        ResponseCall call = new ResponseCall(request, topics, response, attachments[at]);
-        Throwable thrown = null;
-        try {
-            object.filterResponse(call);
-        } catch (Throwable fault) {
-            thrown = fault;
-        }
-        if (!slot.end()) {
-            return null;
-        }
-        filter.recordCall(apiKey(), slot.callNs(), slot.callBytes(), thrown);
-        return thrown == null ? call.response() : without(filter, response, "failed");
+    private PendingResponse withoutLast(PendingResponse response, Errors error, String why) {
+        BoundFilter filter = removeLast();
+        PendingResponse rest =
+                filter.settings().isClosed() ? closedTopics(filter).removedFrom(response) : response;
+        return rest == null ? closed(filter, error, why) : rest;
     }
 
-    private PendingResponse without(BoundFilter filter, PendingResponse response, String why) {
-        return filter.settings().isClosed() ? closed(filter, why) : response;
+    private ClosedTopics closedTopics(BoundFilter filter) {
+        return new ClosedTopics(filter.settings().topics(), request, registry.topics());
+    }
+
+    /** Clients retry after a closed connection, and a trial that fails is over by then. */
+    private PendingResponse closed(BoundFilter filter, Errors error, String why) {
+        return filter.isOnTrial() ? PendingResponse.closing() : refusal(filter, error, why);
+    }
+
+    private PendingResponse refusal(BoundFilter filter, Errors error, String why) {
+        return PendingResponse.refusal(request, error, reason(filter, why));
+    }
+
+    private static String reason(BoundFilter filter, String why) {
+        return "a filter of this request " + why + ": " + filter.name();
+    }
+
+    private Passed last() {
+        return passed.get(passed.size() - 1);
+    }
+
+    private BoundFilter removeLast() {
+        Passed last = passed.remove(passed.size() - 1);
+        requestView = null;
+        if (last.turn() == Turn.SEES) {
+            last.filter().endWait();
+        }
+        return last.filter();
     }
 
     private void deliver(PendingResponse response) {
@@ -261,12 +251,9 @@ final class FilterExecution implements ResponseFilters {
 
     @Override
     public void release() {
-        for (int i = 0; i < count; i++) {
-            if (attachments[i] != BYPASSED && filters[i].seesResponses()) {
-                filters[i].responseSeen();
-            }
+        while (!passed.isEmpty()) {
+            removeLast();
         }
-        count = 0;
     }
 
     @Override
@@ -281,18 +268,29 @@ final class FilterExecution implements ResponseFilters {
         }
     }
 
-    /** Called by the watchdog when the filter at this index hangs. Another handler thread sends REQUEST_TIMED_OUT. */
-    void lost(int at) {
+    @Override
+    public void wake(FilterCall call) {
+        request.later(() -> {
+            if (responseView != null) {
+                filterResponse(afterResponse(responseView, call.resume()));
+            } else if (afterRequest(call.resume()) && run()) {
+                request.dispatcher().handle(request);
+            }
+        });
+    }
+
+    @Override
+    public void lost(FilterCall call) {
         request.later(() -> {
             if (!request.response().isClaimed()) {
                 request.response().claim();
             }
-            filterResponse(
-                    at,
-                    PendingResponse.refusal(
-                            request,
-                            Errors.REQUEST_TIMED_OUT,
-                            "a filter of this request did not return: " + filters[at].name()));
+            filterResponse(refusal(removeLast(), Errors.REQUEST_TIMED_OUT, "did not return"));
         });
+    }
+
+    @Override
+    public long heldBytes() {
+        return request.bodySize();
     }
 }

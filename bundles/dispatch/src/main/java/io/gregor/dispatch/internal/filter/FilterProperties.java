@@ -32,52 +32,87 @@ final class FilterProperties {
     private static final String FAILS = "filter.fails";
     private static final String FAULTS = "filter.faults";
 
-    private static final long DEFAULT_TIME_MS = 100;
-    private static final long DEFAULT_LIMIT_MS = 5_000;
-    private static final long DEFAULT_ALLOCATED_BYTES = 16L * 1024 * 1024;
-    private static final int DEFAULT_FAULTS = 5;
-    private static final long DEFAULT_WINDOW_MS = 60_000;
+    private static final String RETRY = "filter.retry.ms";
+    private static final String NAME = "filter.name";
+    private static final String BRIEF = "filter.brief";
+    private static final String TOPICS = "topic";
 
     private final ServiceReference<?> reference;
+    private final FilterKind kind;
     private final List<String> wrong = new ArrayList<>();
 
-    private FilterProperties(ServiceReference<?> reference) {
+    private FilterProperties(ServiceReference<?> reference, FilterKind kind) {
         this.reference = reference;
+        this.kind = kind;
     }
 
     /** Returns the filter's settings, including a description of invalid properties. */
-    static FilterSettings read(ServiceReference<?> reference) {
-        return new FilterProperties(reference).settings();
+    static FilterSettings read(ServiceReference<?> reference, FilterKind kind) {
+        return new FilterProperties(reference, kind).settings();
     }
 
     private FilterSettings settings() {
+        if (kind == FilterKind.RECORDS) {
+            boolean isBrief = texts(BRIEF).equals(List.of("true"));
+            return new FilterSettings(
+                    kind,
+                    name(),
+                    topics(),
+                    isBrief,
+                    FilterSettings.RECORD_KEYS,
+                    List.of(),
+                    List.of(),
+                    isClosed(),
+                    budget(),
+                    mistakes());
+        }
         checkRoles();
-        List<Short> keys = keys();
-        List<KafkaPrincipal> principals = principals();
-        boolean isClosed = isClosed();
-        FilterBudget budget = budget();
-        return new FilterSettings(keys, texts(LISTENERS), principals, isClosed, budget, String.join("; ", wrong));
+        return new FilterSettings(
+                kind, "", topics(), false, keys(), texts(LISTENERS), principals(), isClosed(), budget(), mistakes());
+    }
+
+    /** What was invalid in the properties that have been read. */
+    private String mistakes() {
+        return String.join("; ", wrong);
+    }
+
+    private String name() {
+        String name = String.join(",", texts(NAME));
+        if (!name.matches("[a-z\\d-]++")) {
+            wrong(NAME, name, "lower-case letters, digits and dashes");
+        }
+        return name;
+    }
+
+    private TopicPatterns topics() {
+        List<String> patterns = texts(TOPICS);
+        patterns.stream()
+                .filter(pattern -> !TopicPatterns.isValid(pattern))
+                .forEach(pattern -> wrong(TOPICS, pattern, "a topic's name, or a prefix that ends in *"));
+        return new TopicPatterns(patterns);
     }
 
     private FilterBudget budget() {
-        long timeMs = number(TIME, DEFAULT_TIME_MS, Integer.MAX_VALUE);
-        long limitMs = number(LIMIT, DEFAULT_LIMIT_MS, Integer.MAX_VALUE);
+        FilterBudget usual = kind.defaults();
+        long timeMs = number(TIME, TimeUnit.NANOSECONDS.toMillis(usual.timeNs()), Integer.MAX_VALUE);
+        long limitMs = number(LIMIT, TimeUnit.NANOSECONDS.toMillis(usual.limitNs()), Integer.MAX_VALUE);
         if (limitMs < timeMs) {
             wrong(LIMIT, limitMs, "at least " + TIME + "=" + timeMs);
         }
         return new FilterBudget(
                 TimeUnit.MILLISECONDS.toNanos(timeMs),
                 TimeUnit.MILLISECONDS.toNanos(limitMs),
-                number(ALLOCATED, DEFAULT_ALLOCATED_BYTES, Long.MAX_VALUE),
-                (int) number(FAULTS, DEFAULT_FAULTS, FaultWindow.MAX_FAULTS),
-                Duration.ofMillis(number(WINDOW, DEFAULT_WINDOW_MS, Integer.MAX_VALUE)));
+                number(ALLOCATED, usual.allocatedBytes(), Long.MAX_VALUE),
+                (int) number(FAULTS, usual.faults(), FaultWindow.MAX_FAULTS),
+                Duration.ofMillis(number(WINDOW, usual.window().toMillis(), Integer.MAX_VALUE)),
+                Duration.ofMillis(number(RETRY, usual.retry().toMillis(), Integer.MAX_VALUE)));
     }
 
     private List<Short> keys() {
         List<Short> keys = new ArrayList<>();
         for (Object value : values(KEYS)) {
             Long key = number(value);
-            if (key == null || !isKey(key)) {
+            if (key == null || !(isKey(key) || key == FiltersApis.ALL_APIS)) {
                 wrong(KEYS, value, "one of Kafka's or " + NewApiKeys.FIRST + " to " + Short.MAX_VALUE);
             } else if (!keys.contains(key.shortValue())) {
                 keys.add(key.shortValue());
@@ -116,7 +151,10 @@ final class FilterProperties {
     /** An invalid value means closed, because bypassing a filter that should fail closed cannot be undone. */
     private boolean isClosed() {
         List<String> values = texts(FAILS);
-        if (values.isEmpty() || values.equals(List.of(OPEN))) {
+        if (values.isEmpty()) {
+            return kind == FilterKind.RECORDS;
+        }
+        if (values.equals(List.of(OPEN))) {
             return false;
         }
         if (!values.equals(List.of(CLOSED))) {

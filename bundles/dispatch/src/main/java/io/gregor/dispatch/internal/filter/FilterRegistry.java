@@ -1,9 +1,11 @@
 package io.gregor.dispatch.internal.filter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.gregor.api.RequestFilter;
 import io.gregor.dispatch.internal.jmx.Beans;
+import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.dispatch.internal.request.RequestNotes;
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.ServingState;
 import java.time.Duration;
@@ -11,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.ServiceReference;
 
@@ -24,12 +28,19 @@ public final class FilterRegistry {
     /** Shorter than SCR's lock timeout for a component that is being changed. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(4);
 
+    /** Suspended requests may hold this fraction of the heap. */
+    private static final int HEAP_DIVISOR = 8;
+
     private final BoundFilter.Source source;
     private final Function<ServiceReference<?>, ServingState> servingStates;
     private final FilterWatchdog watchdog;
+    private final FilterWaits waits;
+    private final MissingFilters missing;
     private final FilterBeans beans;
     private final FilterAccounts accounts = new FilterAccounts();
     private final RoleTopicNames topics = new RoleTopicNames();
+    private volatile List<FilterChain.Stage> recordStages = List.of();
+    private volatile FilteredTopics filteredTopics = FilteredTopics.NONE;
     private volatile Runnable onChange = () -> {};
 
     @GuardedBy("this")
@@ -43,10 +54,13 @@ public final class FilterRegistry {
             BoundFilter.Source source,
             Function<ServiceReference<?>, ServingState> servingStates,
             FilterWatchdog watchdog,
+            FilterWaits waits,
             FilterBeans beans) {
         this.source = source;
         this.servingStates = servingStates;
         this.watchdog = watchdog;
+        this.waits = waits;
+        this.missing = new MissingFilters(watchdog.clockNs());
         this.beans = beans;
     }
 
@@ -58,9 +72,12 @@ public final class FilterRegistry {
             Function<ServiceReference<?>, ServingState> servingStates,
             FilterWatchdog.Replacement threads) {
         String name = role.property();
-        FilterWatchdog watchdog = new FilterWatchdog(
-                "gregor-filter-watch-" + name, threads, System::nanoTime, AllocatedBytes::ofThisThread);
-        return new FilterRegistry(source, servingStates, watchdog, new FilterBeans(new Beans(config), name));
+        FilterWaits.Timer timer = FilterWaits.timer("gregor-filter-timer-" + name);
+        FilterClock clock = new FilterClock(System::nanoTime, tick -> timer.after(FilterClock.TICK_MS, tick));
+        FilterWaits waits = new FilterWaits(timer, clock, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+        FilterWatchdog watchdog =
+                new FilterWatchdog("gregor-filter-watch-" + name, threads, clock, AllocatedBytes::ofThisThread);
+        return new FilterRegistry(source, servingStates, watchdog, waits, new FilterBeans(new Beans(config), name));
     }
 
     /** Sets the work that the changing thread runs when the set of filters in use changes. */
@@ -77,11 +94,50 @@ public final class FilterRegistry {
         return watchdog;
     }
 
-    /**
-     * Builds the chain of an API key; null without filters. Also marks each filter as used or unused, by the serving
-     * state of its bundle.
-     */
+    FilterWaits waits() {
+        return waits;
+    }
+
+    MissingFilters missing() {
+        return missing;
+    }
+
+    /** The record filters of a request; null if no topic has or needs one. */
+    public @Nullable RecordFilters recordFilters(DispatchedRequest request, MetadataImage image) {
+        FilteredTopics current = filteredTopics(image);
+        RequestNotes notes = request.notes();
+        return current.isEmpty() && (notes == null || !notes.hasClosedTopics())
+                ? null
+                : new RequestRecordFilters(request, this, current);
+    }
+
+    FilteredTopics filteredTopics(MetadataImage image) {
+        FilteredTopics last = filteredTopics;
+        FilteredTopics current = last.with(image, recordStages);
+        if (current != last) {
+            filteredTopics = current;
+        }
+        return current;
+    }
+
+    /** Applies the serving states to the record filters, and lets go of those that have left. */
+    public synchronized void refresh() {
+        List<FilterChain.Stage> stages = stages(filter -> filter.settings().kind() == FilterKind.RECORDS);
+        if (!stages.equals(recordStages)) {
+            recordStages = stages;
+            filteredTopics = filteredTopics.with(filteredTopics.image(), stages);
+        }
+    }
+
+    /** Builds the chain of an API key; null without request filters. */
     public @Nullable synchronized FilterChain chain(short key) {
+        List<FilterChain.Stage> stages = stages(filter -> filter.settings().seesApi(key) && !filter.isIdle());
+        return stages.isEmpty() ? null : new FilterChain(this, stages);
+    }
+
+    /** Also marks each filter as used or unused, by the serving state of its bundle. */
+    @GuardedBy("this")
+    private List<FilterChain.Stage> stages(Predicate<BoundFilter> isWanted) {
         List<FilterChain.Stage> stages = new ArrayList<>();
         bound.sort(Comparator.comparing(BoundFilter::order));
         for (BoundFilter filter : bound) {
@@ -90,12 +146,12 @@ public final class FilterRegistry {
                 filter.onTrial(isOnTrial(servingState));
             }
             filter.use(isUsed(servingState));
-            if (isUsed(servingState) && filter.settings().keys().contains(key) && !filter.isIdle()) {
+            if (isUsed(servingState) && isWanted.test(filter)) {
                 stages.add(new FilterChain.Stage(
                         filter, servingState.sharePercent(), isOnTrial(servingState) ? 0 : triedShare(filter)));
             }
         }
-        return stages.isEmpty() ? null : new FilterChain(this, key, stages);
+        return stages;
     }
 
     private static boolean isUsed(ServingState servingState) {
@@ -126,37 +182,43 @@ public final class FilterRegistry {
     }
 
     /** Adds a filter service. */
-    public void add(ServiceReference<RequestFilter> reference) {
+    public void add(ServiceReference<?> reference, FilterKind kind) {
         synchronized (this) {
-            bound.add(bind(reference));
+            bound.add(bind(reference, kind));
             changed();
         }
         onChange.run();
     }
 
     @GuardedBy("this")
-    private BoundFilter bind(ServiceReference<RequestFilter> reference) {
-        BoundFilter filter = new BoundFilter(reference, source, FilterOrder.of(reference, bound), watchdog.clockNs());
+    private BoundFilter bind(ServiceReference<?> reference, FilterKind kind) {
+        BoundFilter filter =
+                new BoundFilter(reference, kind, source, FilterOrder.of(reference, bound), watchdog.clockNs());
         filter.onIdle(() -> onChange.run());
         return filter;
     }
 
     /** The properties of a filter service changed. */
-    public void change(ServiceReference<RequestFilter> reference) {
+    public void change(ServiceReference<?> reference) {
         synchronized (this) {
-            BoundFilter changed = bind(reference);
+            List<BoundFilter> changed = new ArrayList<>();
+            for (BoundFilter filter : bound) {
+                if (filter.reference().equals(reference)) {
+                    changed.add(bind(reference, filter.settings().kind()));
+                }
+            }
             takeOut(bound, reference).forEach(filter -> {
                 filter.use(false);
                 previous.add(filter);
             });
-            bound.add(changed);
+            bound.addAll(changed);
             changed();
         }
         onChange.run();
     }
 
     /** Removes a filter service and waits until no thread is inside it. */
-    public void remove(ServiceReference<RequestFilter> reference) {
+    public void remove(ServiceReference<?> reference) {
         List<BoundFilter> leaving;
         synchronized (this) {
             leaving = takeOut(bound, reference);
@@ -172,7 +234,7 @@ public final class FilterRegistry {
         });
     }
 
-    private static List<BoundFilter> takeOut(List<BoundFilter> from, ServiceReference<RequestFilter> reference) {
+    private static List<BoundFilter> takeOut(List<BoundFilter> from, ServiceReference<?> reference) {
         List<BoundFilter> found = new ArrayList<>(from.stream()
                 .filter(filter -> filter.reference().equals(reference))
                 .toList());
@@ -195,7 +257,7 @@ public final class FilterRegistry {
                 .reduce(false, Boolean::logicalOr);
     }
 
-    /** The number of responses that a bundle's filters still wait for. */
+    /** The number of requests that will come back to a bundle's filters. */
     public long inFlight(long bundleId) {
         return bound().stream()
                 .filter(filter -> FilterAccounts.isOf(filter, bundleId))

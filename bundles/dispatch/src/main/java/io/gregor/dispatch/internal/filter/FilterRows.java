@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.filter;
 
 import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.internal.plugin.ServingState;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Describes filters for the shell and JMX. Immutable. */
@@ -15,7 +16,11 @@ final class FilterRows {
         return new FilterRow(
                 filter.name(),
                 filter.bundleTitle(),
-                settings.keys().stream().map(Short::intValue).toList(),
+                settings.keys().stream()
+                        .filter(key -> settings.kind() == FilterKind.REQUESTS
+                                || (key == ApiKeys.PRODUCE.id ? filter.seesRequests() : filter.seesResponses()))
+                        .map(Short::intValue)
+                        .toList(),
                 filter.order().ranking(),
                 settings.listeners(),
                 settings.principals().stream().map(KafkaPrincipal::toString).toList(),

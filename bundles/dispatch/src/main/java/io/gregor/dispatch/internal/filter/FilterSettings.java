@@ -1,13 +1,19 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.FiltersApis;
+import io.gregor.internal.cluster.Peers;
 import java.util.List;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
- * The parsed service properties of a filter; see {@link FiltersApis}. Immutable.
+ * The parsed service properties of a filter; see {@link FiltersApis} and {@code FiltersRecords}. Immutable.
  *
+ * @param kind the interface under which it is bound
+ * @param name the name by which topics ask for a record filter
+ * @param topics the topics that a record filter sees unasked, or that a request filter closes
+ * @param isBrief whether a processor may call it
  * @param keys the API keys that it sees
  * @param listeners the listeners that it sees; empty means all
  * @param principals the principals that it sees; empty means all
@@ -16,12 +22,23 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * @param wrong describes the invalid properties and their valid values; empty if all are valid
  */
 record FilterSettings(
+        FilterKind kind,
+        String name,
+        TopicPatterns topics,
+        boolean isBrief,
         List<Short> keys,
         List<String> listeners,
         List<KafkaPrincipal> principals,
         boolean isClosed,
         FilterBudget budget,
         String wrong) {
+    static final List<Short> RECORD_KEYS = List.of(ApiKeys.PRODUCE.id, ApiKeys.FETCH.id, ApiKeys.SHARE_FETCH.id);
+
+    /** Whether it is a request filter of this API. Calls between nodes pass no filter. */
+    boolean seesApi(short key) {
+        return kind == FilterKind.REQUESTS
+                && (keys.contains(key) || (keys.contains((short) FiltersApis.ALL_APIS) && key != Peers.API_KEY));
+    }
 
     /** {@code open} or {@code closed}. */
     String fails() {

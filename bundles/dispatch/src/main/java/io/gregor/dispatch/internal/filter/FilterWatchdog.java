@@ -133,8 +133,7 @@ public final class FilterWatchdog {
             LostCall lost = slot.take(nowNs);
             if (lost != null) {
                 slots.remove(slot);
-                lost.filter().giveUp(lost.execution().apiKey(), lost.ns(), threads.replace(lost.thread()));
-                lost.execution().lost(lost.at());
+                lost.call().lose(lost.ns(), lost.thread(), threads.replace(lost.thread()));
             } else if (slot.thread().isAlive()) {
                 moved |= slot.hasMoved();
                 long leftNs = slot.leftNs(nowNs);

@@ -1,10 +1,14 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.FilteredRequest;
+import io.gregor.api.Suspendable;
 import io.gregor.api.TopicNames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.PendingResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -18,13 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class RequestCall implements FilteredRequest {
     private final DispatchedRequest request;
     private final TopicNaming naming;
+    private final Suspendable call;
     private @Nullable AbstractRequest named;
     private @Nullable AbstractRequest body;
     private @Nullable ByteBuffer bytes;
     private @Nullable PendingResponse pending;
     private @Nullable Object attachment;
 
-    RequestCall(DispatchedRequest request, TopicNames topics) {
+    RequestCall(DispatchedRequest request, TopicNames topics, Suspendable call) {
+        this.call = call;
         this.request = request;
         this.naming = new TopicNaming(topics);
     }
@@ -95,6 +101,11 @@ final class RequestCall implements FilteredRequest {
     @Override
     public void refuse(Errors error, String reason) {
         end(PendingResponse.refusal(request, error, reason));
+    }
+
+    @Override
+    public <T> void suspend(CompletionStage<T> result, Duration timeout, Consumer<? super T> then) {
+        call.suspend(result, timeout, then);
     }
 
     @Override

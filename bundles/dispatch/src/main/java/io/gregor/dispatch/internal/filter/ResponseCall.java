@@ -1,10 +1,14 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.FilteredResponse;
+import io.gregor.api.Suspendable;
 import io.gregor.api.TopicNames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.PendingResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -18,10 +22,19 @@ final class ResponseCall implements FilteredResponse {
     private final DispatchedRequest request;
     private final TopicNames topics;
     private final @Nullable Object attachment;
+    private final Suspendable call;
+    private final PendingResponse original;
     private PendingResponse response;
     private boolean isNamed;
 
-    ResponseCall(DispatchedRequest request, TopicNames topics, PendingResponse response, @Nullable Object attachment) {
+    ResponseCall(
+            DispatchedRequest request,
+            TopicNames topics,
+            PendingResponse response,
+            @Nullable Object attachment,
+            Suspendable call) {
+        this.call = call;
+        this.original = response;
         this.request = request;
         this.topics = topics;
         this.response = response;
@@ -83,6 +96,16 @@ final class ResponseCall implements FilteredResponse {
     @Override
     public @Nullable Object attachment() {
         return attachment;
+    }
+
+    @Override
+    public <T> void suspend(CompletionStage<T> result, Duration timeout, Consumer<? super T> then) {
+        call.suspend(result, timeout, then);
+    }
+
+    /** The response as the filter got it. */
+    PendingResponse original() {
+        return original;
     }
 
     /** The response after the filter's changes. */

@@ -17,6 +17,7 @@ public record ApiTableBuilder(
         ServedVersions versions, ServingStates servingStates, FilterRegistry filters, HandlerWaitPolicy waitPolicy) {
     /** Builds the next table. A key that has lost its last handler stays in it while the wait policy allows. */
     ApiTable build(List<BoundHandler> bound, ApiTable previous) {
+        filters.refresh();
         Map<Short, List<BoundHandler>> byKey = new TreeMap<>();
         bound.stream()
                 .filter(this::isUsed)

@@ -30,6 +30,7 @@ public final class BoundHandler {
     private final HandlerBundle bundle;
     private final HandlerOrder order;
     private final boolean brief;
+    private final boolean hasErrorFields;
     private final Set<Short> keys = new HashSet<>();
     private final HandlerDrain.Gate gate;
     private volatile @Nullable RequestHandler handler;
@@ -43,6 +44,7 @@ public final class BoundHandler {
         this.bundle = bundle;
         this.order = order;
         this.brief = Boolean.TRUE.equals(reference.getProperty("api.brief"));
+        this.hasErrorFields = Boolean.parseBoolean(String.valueOf(reference.getProperty("api.errors")));
         collect(reference.getProperty("api.key"));
         this.gate = bundle.drain().addGate();
     }
@@ -54,6 +56,11 @@ public final class BoundHandler {
     /** Whether it returns within microseconds, as its service property says. */
     boolean isBrief() {
         return brief;
+    }
+
+    /** Whether its new API keys have an error code in their responses. */
+    public boolean hasErrorFields() {
+        return hasErrorFields;
     }
 
     /** The API keys in the service properties. The registry removes invalid ones before it uses the handler. */

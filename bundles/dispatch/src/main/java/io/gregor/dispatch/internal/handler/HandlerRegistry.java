@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.handler;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.api.RequestHandler;
+import io.gregor.dispatch.internal.filter.FilterRegistry;
 import io.gregor.dispatch.internal.request.NewApiKeys;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.ServedApis;
@@ -46,6 +47,10 @@ public final class HandlerRegistry implements ServedApis {
     public HandlerRegistry(HandlerBundles bundles, ApiTableBuilder tables) {
         this.bundles = bundles;
         this.tables = tables;
+    }
+
+    public FilterRegistry filters() {
+        return tables.filters();
     }
 
     /** Sets the work that the changing thread runs when an API key begins to wait for a handler. */

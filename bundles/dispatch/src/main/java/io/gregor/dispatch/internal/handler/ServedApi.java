@@ -54,6 +54,12 @@ public record ServedApi(
         return tried == null || !tried.takes(request) ? handler : tried.handler();
     }
 
+    /** Whether the response begins with an error code, also if a filter gives it. */
+    public boolean hasErrorFields(DispatchedRequest request) {
+        BoundHandler serving = handlerFor(request);
+        return serving != null && serving.hasErrorFields();
+    }
+
     /** Whether {@code failed} is on trial, and has left the request in a state in which the regular handler can serve it. */
     public boolean canTakeOver(BoundHandler failed, DispatchedRequest request) {
         return handler != null

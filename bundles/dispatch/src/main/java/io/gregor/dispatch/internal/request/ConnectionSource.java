@@ -251,6 +251,10 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
         }
     }
 
+    boolean isForced() {
+        return onForceComplete == Forced.INSTANCE;
+    }
+
     /** The work may read logs and build a response, so it runs on a handler thread and never on a processor. */
     private void completeEarly(Runnable work) {
         if (!request.response().isClaimed()) {

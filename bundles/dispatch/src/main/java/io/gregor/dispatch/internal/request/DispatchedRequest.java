@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.request;
 
 import io.gregor.api.Request;
 import io.gregor.dispatch.internal.thread.Work;
+import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.request.Forwardable;
 import io.gregor.internal.request.Metered;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.ResponseHeader;
+import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.server.quota.ClientQuotaType;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *   <li>{@link RequestTimes}: the timestamps for metrics
  * </ul>
  */
-public final class DispatchedRequest implements Request, Metered, Forwardable, Work {
+public final class DispatchedRequest implements Request, Metered, Forwardable, RecordFilters.Source, Work {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.ParsedRequest");
     private static final short NEW_API_RESPONSE_HEADER_VERSION = 1;
 
@@ -67,7 +69,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
         }
     }
 
-    Dispatcher dispatcher() {
+    public Dispatcher dispatcher() {
         return dispatcher;
     }
 
@@ -87,7 +89,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
         return notes;
     }
 
-    RequestNotes ensureNotes() {
+    public RequestNotes ensureNotes() {
         if (notes == null) {
             notes = new RequestNotes();
         }
@@ -240,6 +242,11 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
     }
 
     @Override
+    public @Nullable RecordFilters recordFilters(MetadataImage image) {
+        return dispatcher.recordFilters(this, image);
+    }
+
+    @Override
     public void markForwarded() {
         response.markDecidedElsewhere();
     }
@@ -284,19 +291,19 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
 
     @Override
     public void respond(AbstractResponse result) {
-        if (response.filters() == null) {
+        if (response.isDirect()) {
             source.respond(result);
         } else {
-            response.claimAndFilter(PendingResponse.of(result));
+            response.send(PendingResponse.of(result));
         }
     }
 
     @Override
     public void respond(ApiMessage message) {
-        if (response.filters() == null) {
+        if (response.isDirect()) {
             source.respond(message);
         } else {
-            response.claimAndFilter(PendingResponse.of(message));
+            response.send(PendingResponse.of(message));
         }
     }
 
@@ -307,10 +314,10 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
 
     @Override
     public void respondBytes(ByteBuffer bytes, @Nullable Map<Errors, Integer> errorCounts) {
-        if (response.filters() == null) {
+        if (response.isDirect()) {
             source.respondBytes(bytes, errorCounts);
         } else {
-            response.claimAndFilter(PendingResponse.of(bytes, errorCounts));
+            response.send(PendingResponse.of(bytes, errorCounts));
         }
     }
 
@@ -333,12 +340,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, W
 
     @Override
     public void respondError(Throwable fault) {
-        AbstractResponse error = ResponseErrors.errorResponse(body, fault);
-        if (error != null) {
-            respond(error);
-        } else {
-            closeConnection(ResponseErrors.errorCounts(body, fault));
-        }
+        response.sendError(fault);
     }
 
     /** Logs what a handler threw, and sends the error to the client unless the handler has responded. */

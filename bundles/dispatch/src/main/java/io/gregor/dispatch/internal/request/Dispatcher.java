@@ -1,9 +1,20 @@
 package io.gregor.dispatch.internal.request;
 
+import io.gregor.internal.dispatch.RecordFilters;
+import org.apache.kafka.image.MetadataImage;
+import org.jspecify.annotations.Nullable;
+
 /** Shared: any thread. What a request needs from the role that dispatches it. */
 public interface Dispatcher {
     /** Runs the request's filters and then its handler, unless a filter responds. Never throws. */
     void serve(DispatchedRequest request);
+
+    /** Calls the handler of a request that has passed its filters. Never throws. */
+    void handle(DispatchedRequest request);
+
+    /** See {@link RecordFilters.Source}. */
+    @Nullable
+    RecordFilters recordFilters(DispatchedRequest request, MetadataImage image);
 
     /** Queues a callback for a handler thread. Abandons it if the request channel is closed. */
     void later(CallbackRequest callback);

@@ -6,6 +6,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ public final class PendingResponse {
     private final @Nullable Map<Errors, Integer> errorCounts;
     private @Nullable ByteBuffer bytes;
     private @Nullable AbstractResponse response;
+    private ApiError error = ApiError.NONE;
 
     private PendingResponse(
             @Nullable AbstractResponse response,
@@ -47,6 +49,11 @@ public final class PendingResponse {
 
     /** The error response of the request's API. Closes the connection if there is none for this request. */
     public static PendingResponse error(DispatchedRequest request, Throwable fault) {
+        if (request.response().hasErrorFields()) {
+            PendingResponse failure = of(ByteBuffer.allocate(0), Map.of(Errors.forException(fault), 1));
+            failure.error = ApiError.fromThrowable(fault);
+            return failure;
+        }
         try {
             AbstractResponse error = ResponseErrors.errorResponse(request.parsedBody(), fault);
             return error == null
@@ -102,9 +109,11 @@ public final class PendingResponse {
         return made;
     }
 
-    /** Sends the response to the client. The caller has claimed the request. */
+    /** Sends the response to the client. The caller has claimed a request that has filters. */
     public void sendFor(DispatchedRequest request) {
-        if (message != null) {
+        if (request.response().hasErrorFields() && !isClosing()) {
+            request.source().respondBytes(ErrorFields.before(bytes(request), error), errorCounts);
+        } else if (message != null) {
             request.source().respond(message);
         } else if (bytes != null) {
             request.source().respondBytes(bytes, errorCounts);

@@ -1,11 +1,13 @@
 package io.gregor.dispatch.internal.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handed from thread to thread with the request. Data that few requests have: the bodies for the request log, and the
- * cost of record conversion.
+ * Handed from thread to thread with the request. Data that few requests have: the bodies for the request log, the
+ * cost of record conversion, and the topics that a failed filter has closed.
  */
 public final class RequestNotes {
     @Nullable
@@ -14,6 +16,7 @@ public final class RequestNotes {
     @Nullable
     JsonNode response;
 
+    private @Nullable Function<String, @Nullable String> closures;
     private long conversionNs;
     private long temporaryMemoryBytes;
 
@@ -28,5 +31,20 @@ public final class RequestNotes {
 
     public long temporaryMemoryBytes() {
         return temporaryMemoryBytes;
+    }
+
+    /** Has the handler refuse the partitions of these topics. */
+    public void closeTopics(Predicate<String> topics, String reason) {
+        Function<String, @Nullable String> earlier = closures == null ? topic -> null : closures;
+        closures = topic -> topics.test(topic) ? reason : earlier.apply(topic);
+    }
+
+    public boolean hasClosedTopics() {
+        return closures != null;
+    }
+
+    /** Why a topic is closed; null if it is not. */
+    public @Nullable String closure(String topic) {
+        return closures == null ? null : closures.apply(topic);
     }
 }

@@ -2,7 +2,6 @@ package io.gregor.dispatch.internal.request;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -40,6 +39,8 @@ public final class ResponseState {
     private @Nullable RequestOwner failedTrial;
     private long handlerStartNs;
     private @Nullable ResponseFilters filters;
+    private boolean hasErrorFields;
+    private boolean isInline;
     private boolean isFailed;
     private boolean isClosing;
     private volatile boolean isDecidedElsewhere;
@@ -68,10 +69,56 @@ public final class ResponseState {
         }
     }
 
-    /** Claims a request that has response filters and passes the response to them. */
-    void claimAndFilter(PendingResponse response) {
-        claim();
-        Objects.requireNonNull(filters).respond(response);
+    /** Whether the handler's response goes to the client as it is. */
+    boolean isDirect() {
+        return filters == null && !hasErrorFields;
+    }
+
+    /** Sends a response that is not {@linkplain #isDirect direct}, through the response filters if there are any. */
+    void send(PendingResponse response) {
+        ResponseFilters waiting = filters;
+        if (waiting == null) {
+            response.sendFor(request);
+        } else {
+            claim();
+            waiting.respond(response);
+        }
+    }
+
+    /** Sends the API's error response, or closes the connection if it has none. */
+    void sendError(Throwable fault) {
+        AbstractResponse error = ResponseErrors.errorResponse(request.parsedBody(), fault);
+        if (error != null) {
+            request.respond(error);
+        } else if (hasErrorFields) {
+            send(PendingResponse.error(request, fault));
+        } else {
+            request.closeConnection(ResponseErrors.errorCounts(request.parsedBody(), fault));
+        }
+    }
+
+    /** Sets whether the response begins with {@link ErrorFields}. Called by the handler thread. */
+    public void errorFields(boolean hasThem) {
+        hasErrorFields = hasThem;
+    }
+
+    boolean hasErrorFields() {
+        return hasErrorFields;
+    }
+
+    /** Called by a processor before it calls the handler itself. */
+    public void markInline() {
+        isInline = true;
+    }
+
+    public boolean isInline() {
+        return isInline;
+    }
+
+    /** Whether a drain or an update has asked for the response. Any thread. */
+    public boolean isForced() {
+        DispatchedRequest outermost = request.source().outermost();
+        return outermost != null && outermost.source() instanceof ConnectionSource source && source.isForced();
     }
 
     /** A request with response filters was claimed before the filters ran. */
@@ -130,11 +177,6 @@ public final class ResponseState {
     /** When the handler received the request. */
     public long handlerStartNs() {
         return handlerStartNs == 0 ? request.times().dequeuedNs() : handlerStartNs;
-    }
-
-    /** The handler's time begins when the last filter returns, which saves reading the clock again. */
-    public void filterReturned(long nowNs) {
-        handlerStartNs = nowNs;
     }
 
     /** Sets the filters that the response must pass, or null for none. Called by the handler thread. */

@@ -62,7 +62,7 @@ class FilterPropertiesFuzzTest {
     private static FilterSettings read(byte[] input, Function<String, Object> form) {
         Map<String, Object> values = new HashMap<>();
         given(input).forEach((name, text) -> values.put(name, form.apply(text)));
-        return FilterProperties.read(new FakeReference<>(1, 0, values, null));
+        return FilterProperties.read(new FakeReference<>(1, 0, values, null), FilterKind.REQUESTS);
     }
 
     private static Map<String, String> given(byte[] input) {

@@ -31,7 +31,8 @@ class FilterPropertiesTest {
                         Duration.ofSeconds(5).toNanos(),
                         16L * 1024 * 1024,
                         5,
-                        Duration.ofMinutes(1)));
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(30)));
     }
 
     @Test
@@ -107,6 +108,6 @@ class FilterPropertiesTest {
     }
 
     private FilterSettings read() {
-        return FilterProperties.read(new FakeReference<>(1, 0, properties, null));
+        return FilterProperties.read(new FakeReference<>(1, 0, properties, null), FilterKind.REQUESTS);
     }
 }

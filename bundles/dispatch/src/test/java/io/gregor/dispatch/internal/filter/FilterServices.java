@@ -1,14 +1,17 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.RequestFilter;
+import io.gregor.api.records.RecordFilter;
 import io.gregor.dispatch.internal.handler.ServingStates;
 import io.gregor.dispatch.internal.jmx.Beans;
 import io.gregor.testing.FakeReference;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -20,21 +23,28 @@ import org.osgi.framework.ServiceReference;
  * A registry of filters over a map instead of a framework, with a clock and an allocation counter that the test moves.
  */
 public final class FilterServices implements BoundFilter.Source {
+    static final int WAIT_LIMIT_BYTES = 10_000;
     private static final AtomicLong NUMBERS = new AtomicLong();
 
     final AtomicLong nowNs = new AtomicLong();
     final AtomicLong allocatedBytes = new AtomicLong();
     final List<Thread> replaced = new CopyOnWriteArrayList<>();
-    final List<ServiceReference<RequestFilter>> closed = new CopyOnWriteArrayList<>();
+    final List<ServiceReference<?>> closed = new CopyOnWriteArrayList<>();
     final String watchdogName = "filter-watch-test-" + NUMBERS.incrementAndGet();
     final FilterWatchdog watchdog = new FilterWatchdog(watchdogName, this::replace, nowNs::get, allocatedBytes::get);
     public final FilterRegistry registry;
-    private final Map<ServiceReference<RequestFilter>, RequestFilter> services = new ConcurrentHashMap<>();
+    private final Map<ServiceReference<?>, Object> services = new ConcurrentHashMap<>();
+    private final List<Runnable> timed = new ArrayList<>();
     private final AtomicLong ids = new AtomicLong();
 
     public FilterServices(ServingStates servingStates) {
         Beans beans = new Beans(new AbstractConfig(new ConfigDef(), Map.of()));
-        registry = new FilterRegistry(this, servingStates::of, watchdog, new FilterBeans(beans, "test"));
+        registry = new FilterRegistry(
+                this,
+                servingStates::of,
+                watchdog,
+                new FilterWaits((delayMs, work) -> timed.add(work), nowNs::get, WAIT_LIMIT_BYTES),
+                new FilterBeans(beans, "test"));
     }
 
     /** Adds a filter for an API key. {@code more} has the names and values of further properties. */
@@ -42,7 +52,7 @@ public final class FilterServices implements BoundFilter.Source {
         return add(null, filter, key, more);
     }
 
-    FakeReference<RequestFilter> add(@Nullable Bundle bundle, @Nullable RequestFilter filter, int key, Object... more) {
+    FakeReference<RequestFilter> add(@Nullable Bundle bundle, @Nullable Object filter, int key, Object... more) {
         long id = ids.incrementAndGet();
         Map<String, Object> properties = new HashMap<>(Map.of("api.key", key, "component.name", "filter-" + id));
         for (int i = 0; i < more.length; i += 2) {
@@ -53,7 +63,7 @@ public final class FilterServices implements BoundFilter.Source {
         if (filter != null) {
             services.put(reference, filter);
         }
-        registry.add(reference);
+        registry.add(reference, filter instanceof RecordFilter ? FilterKind.RECORDS : FilterKind.REQUESTS);
         return reference;
     }
 
@@ -62,18 +72,26 @@ public final class FilterServices implements BoundFilter.Source {
         registry.remove(reference);
     }
 
+    /** Moves the clock, and runs what the timer has. */
+    void passMs(long ms) {
+        nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(ms));
+        List<Runnable> due = List.copyOf(timed);
+        timed.clear();
+        due.forEach(Runnable::run);
+    }
+
     private String replace(Thread lost) {
         replaced.add(lost);
         return "lost-" + replaced.size();
     }
 
     @Override
-    public @Nullable RequestFilter open(ServiceReference<RequestFilter> reference) {
+    public @Nullable Object open(ServiceReference<?> reference) {
         return services.get(reference);
     }
 
     @Override
-    public void close(ServiceReference<RequestFilter> reference) {
+    public void close(ServiceReference<?> reference) {
         closed.add(reference);
     }
 }

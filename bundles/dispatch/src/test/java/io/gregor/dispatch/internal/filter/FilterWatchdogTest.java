@@ -110,13 +110,14 @@ class FilterWatchdogTest {
         FilterWatchdog watchdog = new FilterWatchdog("unused", lost -> "", node.filters.nowNs::get, () -> 0);
         BoundFilter filter = new BoundFilter(
                 new FakeReference<>(1, 0, Map.of("api.key", HEARTBEAT, "filter.limit.ms", 700), null),
+                FilterKind.REQUESTS,
                 node.filters,
                 new FilterOrder(0, 1, 1, "", ""),
                 node.filters.nowNs::get);
         assertThat(watchdog.check(0)).isEqualTo(FilterWatchdog.NO_LIMIT);
 
         CurrentFilterCall slot = watchdog.slot();
-        slot.begin(filter, new FilterExecution(null, watchdog, new RoleTopicNames(), 1), 0);
+        slot.begin(new FilterCall(filter, null, node.filters.registry, null));
         passMs(200);
         assertThat(watchdog.check(node.filters.nowNs.get())).isEqualTo(TimeUnit.MILLISECONDS.toNanos(500));
         slot.end();
@@ -130,9 +131,10 @@ class FilterWatchdogTest {
         node.heartbeat();
         FilterWatchdog watchdog = new FilterWatchdog("unused", lost -> "", node.filters.nowNs::get, () -> 0);
         BoundFilter filter = unregisteredFilter();
-        FilterExecution execution =
-                new FilterExecution((DispatchedRequest) request.get(), watchdog, new RoleTopicNames(), 1);
-        watchdog.slot().begin(filter, execution, 0);
+        DispatchedRequest held = (DispatchedRequest) request.get();
+        watchdog.slot()
+                .begin(new FilterCall(
+                        filter, held, node.filters.registry, new FilterExecution(held, node.filters.registry, null)));
 
         passMs(10 * LIMIT_MS);
         long waitNs = watchdog.check(node.filters.nowNs.get());
@@ -207,6 +209,7 @@ class FilterWatchdogTest {
     private BoundFilter unregisteredFilter() {
         return new BoundFilter(
                 new FakeReference<>(1, 0, Map.of("api.key", HEARTBEAT), null),
+                FilterKind.REQUESTS,
                 node.filters,
                 new FilterOrder(0, 1, 1, "", ""),
                 node.filters.nowNs::get);

@@ -18,7 +18,7 @@ import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
  */
 @SuppressWarnings("NonApiType") // Kafka's fetch API requires a LinkedHashMap
 public final class FetchResponseBuilder {
-    /** The last version whose clients do not know KAFKA_STORAGE_ERROR. */
+    /** The last version whose clients retry neither KAFKA_STORAGE_ERROR nor REPLICA_NOT_AVAILABLE. */
     private static final short NO_STORAGE_ERRORS = 5;
 
     /** The first version whose responses name the current leader. */
@@ -38,7 +38,7 @@ public final class FetchResponseBuilder {
 
     /** Refuses a partition. */
     public void refuse(TopicIdPartition partition, Errors error) {
-        refused.put(partition, FetchResponse.partitionResponse(partition, error));
+        refused.put(partition, FetchResponse.partitionResponse(partition, known(error)));
     }
 
     /** Returns the response data of all partitions. {@code read} has the same order as {@code requested}. */
@@ -89,7 +89,8 @@ public final class FetchResponseBuilder {
     }
 
     private Errors known(Errors error) {
-        return error == Errors.KAFKA_STORAGE_ERROR && version <= NO_STORAGE_ERRORS
+        return (error == Errors.KAFKA_STORAGE_ERROR || error == Errors.REPLICA_NOT_AVAILABLE)
+                        && version <= NO_STORAGE_ERRORS
                 ? Errors.NOT_LEADER_OR_FOLLOWER
                 : error;
     }

@@ -26,13 +26,17 @@ public final class PlainAppends {
         int partitions = 0;
         for (TopicProduceData topic : produce.data().topicData()) {
             partitions += topic.partitionData().size();
-            String name =
-                    topic.name().isEmpty() ? cache.getTopicName(topic.topicId()).orElse("") : topic.name();
-            if (partitions > InlineHandler.MAX_NAMED || !isPlain(name, topic, replicas)) {
+
+            if (partitions > InlineHandler.MAX_NAMED || !isPlain(name(topic, cache), topic, replicas)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The topic's name; empty for an unknown id. */
+    static String name(TopicProduceData topic, MetadataCache cache) {
+        return topic.name().isEmpty() ? cache.getTopicName(topic.topicId()).orElse("") : topic.name();
     }
 
     private static boolean isPlain(String name, TopicProduceData topic, Replicas replicas) {

@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.api.FiltersApis;
 import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
 import io.gregor.internal.node.NodeConfig;
@@ -40,7 +41,8 @@ public final class UncalledFilters {
         return dispatchers.invalidFilters(plugin.toString()).stream()
                 .findFirst()
                 .or(() -> reason(OfferedService.of(bundle), node))
-                .map(why -> "a filter is never called: " + why + "; correct its @FiltersApis, or remove the plugin");
+                .map(why -> "a filter is never called: " + why
+                        + "; correct its @FiltersApis or @FiltersRecords, or remove the plugin");
     }
 
     Optional<String> reason(List<OfferedService> services, NodeConfig node) {
@@ -112,6 +114,9 @@ public final class UncalledFilters {
 
     /** Kafka's APIs are judged by their scope, because plugins start before the distribution's handlers. */
     private Optional<String> ofKey(String key, Role role) {
+        if (key.equals(String.valueOf(FiltersApis.ALL_APIS))) {
+            return Optional.empty();
+        }
         int id = key.matches("\\d{1,5}") ? Integer.parseInt(key) : -1;
         if (!ApiKeys.hasId(id)) {
             return dispatchers.hasHandler(id) ? Optional.empty() : Optional.of("has no handler");

@@ -1,5 +1,8 @@
 package io.gregor.plugins.internal.switching;
 
+import io.gregor.api.RequestFilter;
+import io.gregor.api.RequestHandler;
+import io.gregor.api.records.RecordFilter;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.services.PropertyValues;
 import java.util.Arrays;
@@ -53,6 +56,11 @@ public record OfferedService(
 
     public boolean isA(Class<?> type) {
         return types.contains(type.getName());
+    }
+
+    /** Whether dispatch calls and counts it: a handler or a filter. */
+    public boolean isDispatched() {
+        return isA(RequestHandler.class) || isA(RequestFilter.class) || isA(RecordFilter.class);
     }
 
     /** A key that both serve in the same role. */

@@ -1,7 +1,5 @@
 package io.gregor.plugins.internal.trial;
 
-import io.gregor.api.RequestFilter;
-import io.gregor.api.RequestHandler;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.rollout.Candidate;
 import io.gregor.internal.rollout.Change;
@@ -229,8 +227,7 @@ public final class PluginRollouts implements RolloutKind {
         /** The calls of services such as an authorizer are not counted. A bundle without services is not used at all. */
         private static boolean hasOwnUses(@Nullable Bundle bundle) {
             List<OfferedService> services = bundle == null ? List.of() : OfferedService.of(bundle);
-            return services.isEmpty()
-                    || services.stream().anyMatch(one -> one.isA(RequestHandler.class) || one.isA(RequestFilter.class));
+            return services.isEmpty() || services.stream().anyMatch(OfferedService::isDispatched);
         }
 
         @Override

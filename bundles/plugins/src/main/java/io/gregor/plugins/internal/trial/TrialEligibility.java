@@ -1,6 +1,5 @@
 package io.gregor.plugins.internal.trial;
 
-import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
@@ -34,7 +33,7 @@ final class TrialEligibility {
                         "put it into a bundle of its own");
             }
         }
-        if (own.stream().noneMatch(one -> one.isA(RequestHandler.class) || one.isA(RequestFilter.class))) {
+        if (own.stream().noneMatch(OfferedService::isDispatched)) {
             throw new RefusedChangeException(
                     "it has neither a handler nor a filter: nothing of it can be tried on a share of the connections",
                     "copy it into deploy/");

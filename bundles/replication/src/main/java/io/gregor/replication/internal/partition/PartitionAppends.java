@@ -1,9 +1,11 @@
 package io.gregor.replication.internal.partition;
 
+import io.gregor.internal.replication.ProducerLimit;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
@@ -18,10 +20,12 @@ import org.apache.kafka.server.LogDeleteRecordsResult;
 import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.server.purgatory.DelayedProduce.PartitionStatusValidator;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
+import org.apache.kafka.storage.internals.log.BatchMetadata;
 import org.apache.kafka.storage.internals.log.LeaderHwChange;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
 import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
+import org.apache.kafka.storage.internals.log.RecordValidationStats;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
@@ -52,6 +56,9 @@ public final class PartitionAppends {
             if (log == null) {
                 throw notLeader(partition);
             }
+            if (one.refusal() != null) {
+                return storedOrRefused(partition, log, records.firstBatch(), one.refusal());
+            }
             RecordBatch first = origin == AppendOrigin.CLIENT ? records.firstBatch() : null;
             boolean isNewProducer =
                     first != null && partition.unknownProducers().check(log, first, leadership.leaderEpoch(), client);
@@ -77,6 +84,35 @@ public final class PartitionAppends {
         } finally {
             partition.readLock().unlock();
         }
+    }
+
+    /** A filter may refuse the retry of a batch that it has passed before. The producer must learn that it is stored. */
+    private static LogAppendSummary storedOrRefused(
+            Partition partition, UnifiedLog log, RecordBatch batch, RuntimeException refusal) {
+        if (batch.hasProducerId() && ProducerLimit.isKnown(log, batch.producerId())) {
+            // A copy, because an append on the producer's previous connection may change the entry meanwhile.
+            Object[] latest = log.producerStateManager()
+                    .lastEntry(batch.producerId())
+                    .filter(entry -> entry.producerEpoch() == batch.producerEpoch())
+                    .map(entry -> entry.batchMetadata().toArray())
+                    .orElse(new Object[0]);
+            for (Object one : latest) {
+                if (one instanceof BatchMetadata stored
+                        && stored.firstSeq() == batch.baseSequence()
+                        && stored.lastSeq() == batch.lastSequence()) {
+                    return new LogAppendSummary(
+                            stored.firstOffset(),
+                            stored.lastOffset(),
+                            stored.timestamp(),
+                            log.logStartOffset(),
+                            RecordValidationStats.EMPTY,
+                            List.of(),
+                            LeaderHwChange.NONE);
+                }
+            }
+        }
+        partition.unknownProducers().refused(batch, partition.leadership().leaderEpoch());
+        throw refusal;
     }
 
     private static void requireEnoughInSync(Partition partition, UnifiedLog log) {

@@ -62,6 +62,13 @@ final class UnknownProducers {
         return true;
     }
 
+    /** A filter has refused this batch. The later ones must not pass for having come twice, since it may come again. */
+    synchronized void refused(RecordBatch batch, int leaderEpoch) {
+        refused.computeIfPresent(
+                new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch),
+                (producer, lowest) -> batch.baseSequence() <= lowest.sequence() ? null : lowest);
+    }
+
     /** Forgets which batches of the producer have come. */
     synchronized void forget(long producerId) {
         refused.keySet().removeIf(producer -> producer.id() == producerId);

@@ -12,6 +12,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,8 @@ final class RefusedBatches {
      */
     RuntimeException errorOf(TopicIdPartition partition, MemoryRecords records, RuntimeException fault) {
         boolean isGap = fault instanceof OutOfOrderSequenceException;
-        RecordBatch batch = isGap || fault instanceof RetriableException ? firstBatch(records) : null;
+        Throwable cause = fault instanceof RecordValidationException verdict ? verdict.invalidException() : fault;
+        RecordBatch batch = isGap || cause instanceof RetriableException ? firstBatch(records) : null;
         if (batch == null || !batch.hasProducerId()) {
             return fault;
         }

@@ -1,0 +1,245 @@
+package io.gregor.dispatch.internal.filter;
+
+import io.gregor.api.records.RecordFilter;
+import io.gregor.dispatch.internal.filter.FilterCall.Outcome;
+import io.gregor.dispatch.internal.records.DecodedBatches;
+import io.gregor.dispatch.internal.records.RecordsView;
+import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.internal.dispatch.RecordFilters.Batches;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.requests.ShareFetchRequest;
+import org.apache.kafka.storage.internals.log.RecordValidationException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one partition through its record filters. Owned by the thread that works on its {@link RecordExecution}. */
+final class PartitionExecution implements FilterCall.Owner {
+    /** Why {@link #proceed} has returned. */
+    enum Progress {
+        FINISHED,
+        SUSPENDED,
+        ABANDONED,
+        /** The topic got a filter that is not brief, after the processor had decided to serve the request itself. */
+        NEEDS_HANDLER_THREAD
+    }
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(PartitionExecution.class);
+
+    /** The version of kafka-python before 2.0.3, which shows a control record to the application. */
+    private static final short OLDEST_FETCH = 4;
+
+    private final RecordExecution execution;
+    private final DispatchedRequest request;
+    private final String topic;
+    private final List<BoundFilter> passed = new ArrayList<>(2);
+    private RequestRecordFilters filters;
+    private Batches batches;
+    private @Nullable DecodedBatches decoded;
+    private @Nullable Running running;
+    private boolean isLost;
+
+    private record Running(FilterCall call, RecordsView view, DecodedBatches records) {}
+
+    PartitionExecution(RecordExecution execution, RequestRecordFilters filters, Batches batches) {
+        this.execution = execution;
+        this.request = filters.request();
+        this.topic = batches.partition().topic();
+        this.filters = filters;
+        this.batches = batches;
+    }
+
+    /** The result, once the partition has finished. */
+    Batches batches() {
+        return batches;
+    }
+
+    /** Starts, or continues after a wait or a lost thread. Never throws. */
+    Progress proceed() {
+        try {
+            return batches.refusal() == null ? runFilters() : Progress.FINISHED;
+        } catch (RecordValidationException refused) {
+            return refuse(refused);
+        } catch (ApiException refused) {
+            return refuse(new RecordValidationException(refused, List.of()));
+        } catch (RuntimeException fault) {
+            LOGGER.error("records could not be filtered: partition={} {}", batches.partition(), request, fault);
+            return refuse(new RecordValidationException(Errors.UNKNOWN_SERVER_ERROR.exception(), List.of()));
+        }
+    }
+
+    private Progress runFilters() {
+        Progress progress = null;
+        Running interrupted = running;
+        if (interrupted != null) {
+            if (isLost) {
+                throw unavailable(interrupted.call().filter(), "did not return");
+            }
+            progress = after(interrupted, interrupted.call().resume());
+        }
+        while (progress == null) {
+            BoundFilter filter = next();
+            progress = filter == null ? finish() : call(filter);
+        }
+        return progress;
+    }
+
+    private @Nullable BoundFilter next() {
+        String closure = filters.closure(topic);
+        if (closure != null) {
+            throw retriable(closure);
+        }
+        for (BoundFilter filter : filters.of(topic)) {
+            if (!filter.isAmong(passed)) {
+                return filter;
+            }
+        }
+        return null;
+    }
+
+    /** Like the methods that it calls, returns null to go on with the next filter. */
+    private @Nullable Progress call(BoundFilter filter) {
+        if (execution.isLent() && !filter.isBrief()) {
+            return Progress.NEEDS_HANDLER_THREAD;
+        }
+        if (!(filter.inService(request.apiKey()) instanceof RecordFilter object)) {
+            return filter.isUsed() ? bypass(filter, "is out") : restart();
+        }
+        if (!filters.isCalled(filter) || decoded().visible().isEmpty()) {
+            return pass(filter);
+        }
+        FilterCall call = new FilterCall(filter, request, filters.registry(), this);
+        String group = request.parsedBody() instanceof ShareFetchRequest share
+                ? share.data().groupId()
+                : null;
+        RecordsView view = new RecordsView(
+                decoded(),
+                new RecordsView.Origin(batches.partition(), request.context(), group),
+                () -> filters.topics().settings(filter, object, topic),
+                call);
+        Running begun = new Running(call, view, decoded());
+        running = begun;
+        return after(
+                begun,
+                call.run(filters.isWrite() ? () -> object.filterWrite(view) : () -> object.filterRead(view), true));
+    }
+
+    private @Nullable Progress after(Running ended, Outcome outcome) {
+        BoundFilter filter = ended.call().filter();
+        return switch (outcome) {
+            case RETURNED -> {
+                ended.view().requirePassed();
+                ended.records().commit();
+                running = null;
+                yield pass(filter);
+            }
+            case THREW -> bypass(filter, "failed");
+            case UNANSWERED -> bypass(filter, "waited in vain");
+            case NO_ROOM -> throw unavailable(filter, "has no room to wait");
+            case LEFT -> restart();
+            case SUSPENDED -> Progress.SUSPENDED;
+            case ABANDONED -> Progress.ABANDONED;
+        };
+    }
+
+    private @Nullable Progress pass(BoundFilter filter) {
+        passed.add(filter);
+        return null;
+    }
+
+    private @Nullable Progress bypass(BoundFilter filter, String why) {
+        if (filter.settings().isClosed()) {
+            throw unavailable(filter, why);
+        }
+        discardCall();
+        return pass(filter);
+    }
+
+    private @Nullable Progress restart() {
+        discardCall();
+        filters = filters.current();
+        return null;
+    }
+
+    private void discardCall() {
+        if (running != null) {
+            running.records().rollBack();
+            running = null;
+        }
+    }
+
+    private DecodedBatches decoded() {
+        if (decoded == null) {
+            long leftBytes = execution.readableBytes();
+            decoded = filters.isWrite()
+                    ? DecodedBatches.written(batches.records())
+                    : DecodedBatches.fetched(
+                            leftBytes > 0 ? batches.records() : MemoryRecords.EMPTY, batches.aborted(), leftBytes);
+            execution.decoded(decoded.heapBytes());
+        }
+        return decoded;
+    }
+
+    private Progress finish() {
+        if (decoded != null) {
+            boolean isOldest = request.apiKey() == ApiKeys.FETCH.id && request.apiVersion() <= OLDEST_FETCH;
+            end(decoded.encode(!isOldest), null);
+        }
+        return Progress.FINISHED;
+    }
+
+    /** A refused write keeps its batch, by whose sequence the log recognizes a retry. */
+    private Progress refuse(RecordValidationException refusal) {
+        end(filters.isWrite() ? batches.records() : MemoryRecords.EMPTY, refusal);
+        return Progress.FINISHED;
+    }
+
+    private void end(Records records, @Nullable RecordValidationException refusal) {
+        batches = new Batches(batches.partition(), records, List.of(), refusal);
+        decoded = null;
+        running = null;
+    }
+
+    /** Takes the records out of a lent buffer. An unfinished partition then begins again. */
+    void copyRecords() {
+        ByteBuffer lent = ((MemoryRecords) batches.records()).buffer();
+        end(
+                MemoryRecords.readableRecords(
+                        ByteBuffer.allocate(lent.remaining()).put(lent).flip()),
+                batches.refusal());
+        passed.clear();
+    }
+
+    private ApiException unavailable(BoundFilter filter, String why) {
+        return retriable("the record filter " + filter.settings().name() + " of topic=" + topic + " " + why
+                + "; the broker's log has the cause");
+    }
+
+    /** All clients retry these, and a producer knows that nothing was stored. */
+    private ApiException retriable(String reason) {
+        return (filters.isWrite() ? Errors.NOT_ENOUGH_REPLICAS : Errors.REPLICA_NOT_AVAILABLE).exception(reason);
+    }
+
+    @Override
+    public void wake(FilterCall call) {
+        execution.wake(this);
+    }
+
+    @Override
+    public void lost(FilterCall call) {
+        isLost = true;
+        execution.takeOver();
+    }
+
+    @Override
+    public long heldBytes() {
+        return decoded().heapBytes();
+    }
+}

@@ -1,0 +1,95 @@
+package io.gregor.dispatch.internal.filter;
+
+import io.gregor.dispatch.internal.filter.PartitionExecution.Progress;
+import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.internal.dispatch.RecordFilters.Batches;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Runs the partitions of one request through their record filters. Their waits overlap, but one thread at a time works
+ * on the request: the one that raised {@code unworked} from 0, until it has brought it back there. Shared: any thread;
+ * see {@code wake}.
+ */
+final class RecordExecution {
+    /** A fetch ends with the batch that brings its decoded records to this size. */
+    static final long READ_LIMIT_BYTES = 8 * 1024 * 1024;
+
+    private final DispatchedRequest request;
+    private final Consumer<List<Batches>> done;
+    private final List<PartitionExecution> partitions = new ArrayList<>();
+    private final Queue<PartitionExecution> ready = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger unworked = new AtomicInteger();
+    private int unfinished;
+    private long decodedBytes;
+
+    /** Whether the records are in a processor's buffer, which it reuses when the handler returns. */
+    private boolean isLent;
+
+    RecordExecution(RequestRecordFilters filters, List<Batches> records, Consumer<List<Batches>> done) {
+        this.request = filters.request();
+        this.done = done;
+        this.isLent = filters.isWrite() && request.response().isInline();
+        records.forEach(batches -> partitions.add(new PartitionExecution(this, filters, batches)));
+    }
+
+    void start() {
+        unfinished = partitions.size();
+        unworked.set(unfinished);
+        ready.addAll(partitions);
+        work();
+    }
+
+    private void work() {
+        while (unfinished > 0) {
+            Progress progress = ready.element().proceed();
+            if (progress == Progress.ABANDONED) {
+                return;
+            }
+            if (progress == Progress.NEEDS_HANDLER_THREAD) {
+                isLent = false;
+                partitions.forEach(PartitionExecution::copyRecords);
+                request.later(this::work);
+                return;
+            }
+            ready.remove();
+            unfinished -= progress == Progress.FINISHED ? 1 : 0;
+            if (unfinished > 0 && unworked.decrementAndGet() == 0) {
+                return;
+            }
+        }
+        List<Batches> results = new ArrayList<>(partitions.size());
+        partitions.forEach(partition -> results.add(partition.batches()));
+        done.accept(results);
+    }
+
+    /** The wait of a partition is over. Any thread. */
+    void wake(PartitionExecution partition) {
+        ready.add(partition);
+        if (unworked.getAndIncrement() == 0) {
+            request.later(this::work);
+        }
+    }
+
+    /** Replaces the thread that hangs in a filter. A processor could return at any time, and reuse its buffer. */
+    void takeOver() {
+        request.later(isLent ? request::closeConnection : this::work);
+    }
+
+    boolean isLent() {
+        return isLent;
+    }
+
+    /** How much more a fetch may decode. */
+    long readableBytes() {
+        return READ_LIMIT_BYTES - decodedBytes;
+    }
+
+    void decoded(long bytes) {
+        decodedBytes += bytes;
+    }
+}

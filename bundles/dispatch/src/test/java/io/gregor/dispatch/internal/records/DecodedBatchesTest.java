@@ -1,0 +1,197 @@
+package io.gregor.dispatch.internal.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.api.records.FilteredRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DecodedBatchesTest {
+    private static final long PRODUCER = 9;
+    private static final int LEADER_EPOCH = 4;
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void changedBatchKeepsItsCodecProducerAndSequences(CompressionType codec) {
+        DecodedBatches decoded = DecodedBatches.written(batch(codec, 0, "a", "b"));
+        FilteredRecord second = decoded.visible().get(1);
+
+        second.replaceKey(second.value());
+        second.replaceValue(null);
+        second.replaceTimestamp(77);
+        second.addHeader("gone", null);
+        second.addHeader("kept", Utils.utf8("yes"));
+        second.removeHeaders("gone");
+        decoded.commit();
+
+        RecordBatch batch = decoded.encode(true).firstBatch();
+        assertThat(List.of(
+                        batch.compressionType(),
+                        batch.producerId(),
+                        batch.baseSequence(),
+                        batch.lastSequence(),
+                        batch.isTransactional()))
+                .isEqualTo(List.of(codec, PRODUCER, 5, 6, true));
+        assertThat(batch)
+                .extracting((Record record) -> new SimpleRecord(record))
+                .containsExactly(
+                        new SimpleRecord(1, Utils.utf8("a")),
+                        new SimpleRecord(
+                                77, Utils.utf8("b"), null, new Header[] {new RecordHeader("kept", Utils.utf8("yes"))}));
+    }
+
+    @Test
+    void batchThatPassesIsNotCopied() {
+        MemoryRecords records = batch(CompressionType.NONE, 0, "a");
+        DecodedBatches decoded = DecodedBatches.written(records);
+
+        decoded.commit();
+
+        assertThat(decoded.encode(true)).isSameAs(records);
+        assertThat(decoded.visible().get(0).value().isReadOnly()).isTrue();
+    }
+
+    @Test
+    void damageDoesNotGetAValidChecksum() {
+        MemoryRecords records = batch(CompressionType.NONE, 0, "a");
+        records.buffer().put(records.sizeInBytes() - 2, (byte) 'x');
+        DecodedBatches decoded = DecodedBatches.written(records);
+
+        decoded.visible().get(0).addHeader("seen", null);
+        decoded.commit();
+
+        assertThatThrownBy(() -> decoded.encode(true)).isInstanceOf(CorruptRecordException.class);
+        assertThatThrownBy(() -> fetched(records)).isInstanceOf(CorruptRecordException.class);
+    }
+
+    @Test
+    void smallBatchCannotFillTheHeap() {
+        String[] values = new String[65];
+        Arrays.fill(values, " ".repeat(1 << 20));
+
+        assertThatThrownBy(() -> DecodedBatches.written(batch(CompressionType.LZ4, 0, values)))
+                .isInstanceOf(RecordTooLargeException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a,    true,  11:b 12:c 13:d",
+        "ab,   true,  12:c 13:d",
+        "d,    true,  10:a 11:b 12:c 13:marker",
+        "bcd,  true,  10:a 13:marker",
+        "abcd, true,  13:marker",
+        "abcd, false, 13:empty"
+    })
+    void responseStillShowsItsLastOffset(String hidden, boolean skipsControlBatches, String expected) {
+        DecodedBatches decoded =
+                fetched(joined(batch(CompressionType.GZIP, 10, "a", "b"), batch(CompressionType.NONE, 12, "c", "d")));
+
+        decoded.visible().stream()
+                .filter(record -> hidden.contains(UTF_8.decode(record.value())))
+                .forEach(record -> decoded.own(record).hide());
+        decoded.commit();
+
+        assertThat(text(decoded.encode(skipsControlBatches))).isEqualTo(expected);
+    }
+
+    @Test
+    void partialLastBatchIsNotSentBecauseNoFilterHasSeenIt() {
+        MemoryRecords first = batch(CompressionType.NONE, 0, "a");
+        MemoryRecords both = joined(first, batch(CompressionType.NONE, 1, "secret"));
+
+        assertThat(fetched(both.slice(0, both.sizeInBytes() - 1)).encode(true)).isEqualTo(first);
+    }
+
+    @Test
+    void abortedBatchesAreLeftOutUpToTheirMarker() {
+        MemoryRecords marker = MemoryRecords.withEndTransactionMarker(
+                1, 1, LEADER_EPOCH, PRODUCER, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));
+        MemoryRecords all =
+                joined(batch(CompressionType.NONE, 0, "aborted"), marker, batch(CompressionType.NONE, 2, "a"));
+
+        DecodedBatches decoded =
+                DecodedBatches.fetched(all, List.of(new AbortedTransaction().setProducerId(PRODUCER)), Long.MAX_VALUE);
+
+        assertThat(decoded.visible()).hasSize(1);
+        assertThat(text(decoded.encode(true))).isEqualTo("1:marker 2:a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(bytes = {0, 1})
+    void recordsOfTheOldFormatsCanBeHidden(byte magic) {
+        DecodedBatches decoded = fetched(MemoryRecords.withRecords(
+                magic,
+                5,
+                Compression.gzip().build(),
+                TimestampType.CREATE_TIME,
+                new SimpleRecord(1, Utils.utf8("a")),
+                new SimpleRecord(1, Utils.utf8("b"))));
+
+        decoded.own(decoded.visible().get(0)).hide();
+        decoded.commit();
+
+        assertThat(decoded.encode(true).records()).extracting(Record::offset).containsExactly(6L);
+    }
+
+    private static DecodedBatches fetched(MemoryRecords records) {
+        return DecodedBatches.fetched(records, List.of(), Long.MAX_VALUE);
+    }
+
+    private static String text(MemoryRecords records) {
+        List<String> parts = new ArrayList<>();
+        for (RecordBatch batch : records.batches()) {
+            batch.ensureValid();
+            assertThat(batch.partitionLeaderEpoch()).isEqualTo(LEADER_EPOCH);
+            batch.forEach(record -> parts.add(
+                    record.offset() + ":" + (batch.isControlBatch() ? "marker" : Utils.utf8(record.value()))));
+            if (batch.countOrNull() == 0) {
+                parts.add(batch.lastOffset() + ":empty");
+            }
+        }
+        return String.join(" ", parts);
+    }
+
+    private static MemoryRecords batch(CompressionType codec, long offset, String... values) {
+        return MemoryRecords.withTransactionalRecords(
+                offset,
+                Compression.of(codec).build(),
+                PRODUCER,
+                (short) 0,
+                5,
+                LEADER_EPOCH,
+                Stream.of(values)
+                        .map(value -> new SimpleRecord(1, Utils.utf8(value)))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    private static MemoryRecords joined(MemoryRecords... parts) {
+        ByteBuffer all = ByteBuffer.allocate(1_000);
+        Stream.of(parts).forEach(part -> all.put(part.buffer()));
+        return MemoryRecords.readableRecords(all.flip());
+    }
+}

@@ -1,0 +1,51 @@
+package io.gregor.internal.dispatch;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.storage.internals.log.RecordValidationException;
+import org.jspecify.annotations.Nullable;
+
+/** The record filters of one Produce, Fetch or ShareFetch request. Handed from thread to thread with the request. */
+public interface RecordFilters {
+
+    /** A request of dispatch. */
+    interface Source {
+        /** The filters by the topics' settings in this image; null if no topic has or needs one. */
+        @Nullable
+        RecordFilters recordFilters(MetadataImage image);
+    }
+
+    /**
+     * The records of a partition, before or after the filters.
+     *
+     * @param aborted the transactions that the consumer skips
+     * @param refusal why the records must not be stored or sent
+     */
+    record Batches(
+            TopicPartition partition,
+            Records records,
+            List<AbortedTransaction> aborted,
+            @Nullable RecordValidationException refusal) {}
+
+    /** Whether the records of a topic in the image must pass {@link #filter}. */
+    boolean covers(String topic);
+
+    /** Whether a processor may run the topic's filters. */
+    boolean areBrief(String topic);
+
+    /** Whether {@link #filter} would refuse all records of the topic, because a filter is missing or out. */
+    boolean isUnavailable(String topic);
+
+    /**
+     * Runs the filters. Call it in the handler's call or in {@code Request.later}, where {@code done} then runs too. It
+     * gets the partitions in the same order. Filtered reads may end at an earlier batch.
+     */
+    void filter(List<Batches> partitions, Consumer<List<Batches>> done);
+
+    /** Runs work after a pause that keeps a refused consumer from spinning. Any thread. */
+    void afterBackoff(Runnable work);
+}
