@@ -133,7 +133,7 @@ public final class FetchHandler implements InlineHandler {
         Consumer<List<FetchPartitionData>> respond = read -> respond(request, fetch, builder, requested, read);
         Consumer<List<FetchPartitionData>> done = respond;
         int limitBytes = maxBytes;
-        if (!fetch.isFromFollower()) {
+        if (!isOfReplica(fetch, request.context())) {
             FilteredFetch filtered = new FilteredFetch(request, metadata, requested, builder);
             limitBytes = Math.min(limitBytes, filtered.maxBytes());
             done = read -> filtered.filter(read, respond);
@@ -143,6 +143,19 @@ public final class FetchHandler implements InlineHandler {
             return null;
         }
         return replicas.fetch(params(fetch, request.context(), limitBytes), requested, done);
+    }
+
+    /** A replica that heals its log asks with the debugging id, which any client could send. It needs the stored bytes. */
+    private boolean isOfReplica(FetchRequest fetch, RequestContext context) {
+        return fetch.isFromFollower()
+                || (fetch.replicaId() == FetchRequest.DEBUGGING_CONSUMER_ID
+                        && authorization.isAllowed(
+                                context,
+                                AclOperation.CLUSTER_ACTION,
+                                ResourceType.CLUSTER,
+                                Resource.CLUSTER_NAME,
+                                false,
+                                false));
     }
 
     private void respond(

@@ -85,12 +85,16 @@ public final class DecodedBatches {
                     break;
                 }
             }
-            return this;
-        } catch (ApiException known) {
-            throw known;
         } catch (RuntimeException unreadable) {
-            throw new CorruptRecordException("a batch cannot be read: sizeBytes=" + source.sizeInBytes(), unreadable);
+            // A consumer gets the batches before it, and its next fetch shows the leader where the damage is.
+            if (isWrite || batches.isEmpty()) {
+                throw unreadable instanceof ApiException known
+                        ? known
+                        : new CorruptRecordException(
+                                "a batch cannot be read: sizeBytes=" + source.sizeInBytes(), unreadable);
+            }
         }
+        return this;
     }
 
     private List<DecodedRecord> decode(RecordBatch batch, BufferSupplier buffers) {

@@ -87,6 +87,8 @@ class DecodedBatchesTest {
 
         assertThatThrownBy(() -> decoded.encode(true)).isInstanceOf(CorruptRecordException.class);
         assertThatThrownBy(() -> fetched(records)).isInstanceOf(CorruptRecordException.class);
+        MemoryRecords sound = batch(CompressionType.NONE, 0, "b");
+        assertThat(fetched(joined(sound, records)).encode(true)).isEqualTo(sound);
     }
 
     @Test
