@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the code in {@code write-a-plugin.md} is code that is built and tested. Each fenced Java or XML block
+ * Checks that the code in {@code docs/extend} is code that is built and tested. Each fenced Java or XML block
  * follows a comment that names its file, {@code <!-- from: path -->}, and must match that file line by line, apart from
  * indentation. An ellipsis on a line of its own marks omitted lines.
  */
@@ -27,9 +27,14 @@ class DocsCodeTest {
 
     @Test
     void eachBlockIsFoundInItsFile() throws IOException {
-        List<Block> blocks = blocks(Files.readString(ROOT.resolve("docs/extend/write-a-plugin.md")));
+        List<Block> blocks = new ArrayList<>();
+        try (Stream<Path> pages = Files.list(ROOT.resolve("docs/extend"))) {
+            for (Path page : pages.toList()) {
+                blocks.addAll(blocks(Files.readString(page)));
+            }
+        }
 
-        assertThat(blocks).as("blocks of code in docs/extend/write-a-plugin.md").hasSizeGreaterThan(5);
+        assertThat(blocks).as("blocks of code in docs/extend").hasSizeGreaterThan(5);
         for (Block block : blocks) {
             List<String> file = lines(Files.readString(ROOT.resolve(block.source())));
             int from = 0;
