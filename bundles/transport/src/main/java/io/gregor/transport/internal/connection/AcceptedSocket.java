@@ -34,6 +34,7 @@ public final class AcceptedSocket {
         this.socket = socket;
         this.address = address;
         this.quota = quota;
+        quota.occupySlot();
     }
 
     public SocketChannel socket() {

@@ -55,6 +55,10 @@ public final class ConnectionQuotas {
     @GuardedBy("lock")
     private int total;
 
+    /** The slots that have a client. An acceptor takes one before it knows that, and nobody is evicted for it. */
+    @GuardedBy("lock")
+    private int open;
+
     @GuardedBy("lock")
     private int evicted;
 
@@ -128,10 +132,10 @@ public final class ConnectionQuotas {
     /** Returns true if one more connection must be evicted. The caller must then choose one. */
     boolean reserveEviction() {
         synchronized (lock) {
-            boolean isNeeded = total - evicted > limits.maxConnections();
+            boolean isNeeded = open - evicted > limits.maxConnections();
             if (isNeeded) {
                 evicted++;
-                isOver = total - evicted > limits.maxConnections();
+                isOver = open - evicted > limits.maxConnections();
             }
             return isNeeded;
         }
@@ -141,14 +145,14 @@ public final class ConnectionQuotas {
     void cancelEviction() {
         synchronized (lock) {
             evicted--;
-            isOver = total - evicted > limits.maxConnections();
+            isOver = open - evicted > limits.maxConnections();
         }
     }
 
     /** Updates {@link #isOver}. Returns the callbacks of waiting acceptors, to be run outside the lock. */
     @GuardedBy("lock")
     private List<Runnable> changed() {
-        isOver = total - evicted > limits.maxConnections();
+        isOver = open - evicted > limits.maxConnections();
         List<Runnable> toNotify = List.copyOf(waiting);
         waiting.clear();
         return toNotify;
@@ -200,8 +204,15 @@ public final class ConnectionQuotas {
                 }
                 count++;
                 total++;
-                isOver = total - evicted > limits.maxConnections();
                 return true;
+            }
+        }
+
+        /** Notes that a slot has got its client, who will {@link #leave}. */
+        public void occupySlot() {
+            synchronized (lock) {
+                open++;
+                isOver = open - evicted > limits.maxConnections();
             }
         }
 
@@ -222,7 +233,6 @@ public final class ConnectionQuotas {
             synchronized (lock) {
                 count++;
                 total++;
-                isOver = total - evicted > limits.maxConnections();
                 countByAddress.merge(address, 1, Integer::sum);
             }
         }
@@ -240,6 +250,7 @@ public final class ConnectionQuotas {
             List<Runnable> toNotify;
             synchronized (lock) {
                 countByAddress.computeIfPresent(address, (key, now) -> now == 1 ? null : now - 1);
+                open--;
                 evicted -= wasEvicted ? 1 : 0;
                 toNotify = freeSlot();
             }

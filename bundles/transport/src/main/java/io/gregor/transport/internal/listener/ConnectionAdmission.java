@@ -142,8 +142,9 @@ final class ConnectionAdmission {
         if (!isExempt && !to.quota().tryAddress(address)) {
             return refuse(to, socket, "max.connections.per.ip is reached");
         }
+        AcceptedSocket accepted = new AcceptedSocket(socket, address, to.quota());
         transport.excess().closeIfOver();
-        return new AcceptedSocket(socket, address, to.quota());
+        return accepted;
     }
 
     /** Counting can take long, so each count admits up to half a percent of the limit. */

@@ -176,6 +176,16 @@ class ConnectionQuotasTest {
     }
 
     @Test
+    void evictsNobodyForASlotWithoutAClient() {
+        limit(1);
+        take(listener("CLIENTS", 100, false));
+
+        assertThat(listener("BROKERS", 100, true).tryAcquireSlot(callback)).isTrue();
+
+        assertThat(quotas.reserveEviction()).isFalse();
+    }
+
+    @Test
     void evictsFewerWhenClientsDisconnect() {
         ListenerQuota quota = listener("ONLY", 100, false);
         for (int count = 0; count < 5; count++) {
@@ -201,6 +211,10 @@ class ConnectionQuotasTest {
     }
 
     private boolean take(ListenerQuota quota) {
-        return quota.tryAcquireSlot(callback);
+        boolean isFree = quota.tryAcquireSlot(callback);
+        if (isFree) {
+            quota.occupySlot();
+        }
+        return isFree;
     }
 }

@@ -126,6 +126,7 @@ class ExcessConnectionsTest {
 
     private Client client(long lastActiveNs) {
         assertThat(quota.tryAcquireSlot(() -> {})).isTrue();
+        quota.occupySlot();
         Client client = new Client(lastActiveNs);
         clients.add(client);
         return client;
