@@ -1,5 +1,6 @@
 package io.gregor.controller;
 
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -77,7 +78,10 @@ public final class AlterConfigsHandler implements RequestHandler {
         @Override
         public CompletableFuture<Map<ConfigResource, ApiError>> store(
                 Map<ConfigResource, Map<String, String>> changes) {
-            return alteration
+            if (PluginTopicWrite.isNeeded(changes)) {
+return alteration.withPluginKeys(request, isDryRun, (write, policy) -> write.replace(changes, policy));
+}
+return alteration
                     .calls()
                     .controller()
                     .legacyAlterConfigs(

@@ -1,5 +1,10 @@
 package io.gregor.controller;
 
+import io.gregor.controller.internal.PluginTopicWrite;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import org.apache.kafka.controller.ControllerWrite;
+import org.apache.kafka.server.policy.AlterConfigPolicy;
 import io.gregor.api.Request;
 import io.gregor.controller.internal.ConfigAuthorization;
 import io.gregor.controller.internal.ConfigChanges;
@@ -61,6 +66,7 @@ public final class ConfigAlteration {
     private final String nodeId;
     private final LiveConfig live;
     private final LogLevels levels;
+private final AlterConfigPolicy policy;
 
     /** Creates the component. */
     @Activate
@@ -68,12 +74,13 @@ public final class ConfigAlteration {
             @Reference ControllerCalls calls,
             @Reference NodeConfig config,
             @Reference LiveConfig live,
-            @Reference LogLevels levels) {
+            @Reference LogLevels levels, @Reference PolicyServices policies) {
         this.calls = calls;
         this.config = config;
         this.nodeId = Integer.toString(config.nodeId());
         this.live = live;
         this.levels = levels;
+this.policy = policies.policies().alterConfigCalls();
     }
 
     ControllerCalls calls() {
@@ -116,7 +123,13 @@ public final class ConfigAlteration {
                 });
     }
 
-    /** Changes log levels of this node, or returns the error. */
+    /** Stores changes among which a topic has keys of plugins. */
+<T> CompletableFuture<T> withPluginKeys(Request request, boolean isDryRun, BiFunction<PluginTopicWrite, AlterConfigPolicy, T> store) {
+boolean isForwarded = ControllerCalls.isForwarded(request);
+return ControllerWrite.run(calls.controller(), "alterConfigs", OptionalLong.empty(), write -> store.apply(new PluginTopicWrite(write, isForwarded, isDryRun), policy));
+}
+
+/** Changes log levels of this node, or returns the error. */
     ConfigChanges.Outcome alterLoggers(
             Request request, ConfigResource resource, List<SettingChange> changes, boolean isDryRun) {
         return ConfigChanges.Outcome.of(resource, changeLevels(request, resource.name(), changes, isDryRun));

@@ -1,5 +1,9 @@
 package io.gregor.controller;
 
+import io.gregor.controller.internal.PluginTopicWrite;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.controller.ControllerRequestContext;
+import org.apache.kafka.controller.ControllerWrite;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -53,8 +57,7 @@ public final class CreateTopicsHandler implements RequestHandler {
         ControllerCalls.respondWithQuota(
                 request,
                 quota,
-                calls.controller()
-                        .createTopics(
+                create(
                                 ControllerCalls.context(request, data.timeoutMs(), quota),
                                 allowed,
                                 describable(request.context(), names.once()),
@@ -62,7 +65,15 @@ public final class CreateTopicsHandler implements RequestHandler {
                 created -> new CreateTopicsResponse(withRefused(created, names, creatable)));
     }
 
-    private Set<String> creatable(RequestContext client, Set<String> names) {
+    private CompletableFuture<CreateTopicsResponseData> create(
+ControllerRequestContext context, CreateTopicsRequestData data, Set<String> describable, boolean isForwarded) {
+if (data.topics().stream().noneMatch(PluginTopicWrite::isNeeded)) {
+return calls.controller().createTopics(context, data, describable, isForwarded);
+}
+return ControllerWrite.run(calls.controller(), "createTopics", context.deadlineNs(), write -> new PluginTopicWrite(write, isForwarded, data.validateOnly()).create(context, data, describable));
+}
+
+private Set<String> creatable(RequestContext client, Set<String> names) {
         Set<String> possible = new LinkedHashSet<>(names);
         possible.remove(Topic.CLUSTER_METADATA_TOPIC_NAME);
         Authorization authorization = calls.authorization();

@@ -1,5 +1,6 @@
 package io.gregor.controller;
 
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -103,7 +104,10 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler {
                 Map<ConfigResource, AlterConfigsResource> changes) {
             Map<ConfigResource, Map<String, Map.Entry<OpType, String>>> operations = new HashMap<>();
             changes.forEach((resource, change) -> operations.put(resource, operations(change)));
-            return alteration
+            if (PluginTopicWrite.isNeeded(operations)) {
+return alteration.withPluginKeys(request, isDryRun, (write, policy) -> write.change(operations, policy));
+}
+return alteration
                     .calls()
                     .controller()
                     .incrementalAlterConfigs(

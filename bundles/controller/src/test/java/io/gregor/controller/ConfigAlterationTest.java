@@ -231,7 +231,7 @@ class ConfigAlterationTest {
     }
 
     private ConfigAlteration alteration() {
-        return new ConfigAlteration(new ControllerCalls(controller.controller(), authorization), node, live, levels);
+        return new ConfigAlteration(new ControllerCalls(controller.controller(), authorization), node, live, levels, new PolicyServices(node));
     }
 
     private Map<ConfigResource, ApiError> store(Map<?, ?> changes) {

@@ -31,7 +31,7 @@ public final class ProposedValues {
             Collection<SettingChange> changes, Map<String, String> stored) {
         Map<String, @Nullable String> values = new TreeMap<>();
         for (SettingChange change : changes) {
-            values.put(change.key(), value(change, stored));
+            values.put(change.key(), value(change, stored, AbstractKafkaConfig.CONFIG_DEF));
         }
         return values;
     }
@@ -50,12 +50,13 @@ public final class ProposedValues {
         return values;
     }
 
-    private static @Nullable String value(SettingChange change, Map<String, String> stored) {
+    /** Returns the new value of one key of a definition; null deletes the key. */
+ public static @Nullable String value(SettingChange change, Map<String, String> stored, ConfigDef definition) {
         return switch (change.checkedType()) {
             case SET -> change.requiredValue();
             case DELETE -> null;
-            case APPEND -> appended(list(change, "append", stored), change.requiredValue());
-            case SUBTRACT -> subtracted(list(change, "subtract", stored), change.requiredValue());
+            case APPEND -> appended(list(change, "append", stored, definition), change.requiredValue());
+            case SUBTRACT -> subtracted(list(change, "subtract", stored, definition), change.requiredValue());
         };
     }
 
@@ -75,8 +76,8 @@ public final class ProposedValues {
         return String.join(SEPARATOR, list);
     }
 
-    private static List<String> list(SettingChange change, String operation, Map<String, String> stored) {
-        ConfigKey key = AbstractKafkaConfig.CONFIG_DEF.configKeys().get(change.key());
+    private static List<String> list(SettingChange change, String operation, Map<String, String> stored, ConfigDef definition) {
+        ConfigKey key = definition.configKeys().get(change.key());
         if (key == null) {
             throw new InvalidConfigurationException("Unknown config name: " + change.key());
         }

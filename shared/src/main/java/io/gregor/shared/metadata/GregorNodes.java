@@ -15,7 +15,10 @@ import org.apache.kafka.metadata.VersionRange;
  */
 public final class GregorNodes {
     private static final String FEATURE = "gregor.version";
-    private static final VersionRange RANGE = VersionRange.of(0, 1);
+    /** From this level on, a controller stores the settings of plugins on topics, and a broker obeys their guards. */
+    private static final int TOPIC_SETTINGS = 2;
+
+    private static final VersionRange RANGE = VersionRange.of(0, TOPIC_SETTINGS);
 
     private GregorNodes() {}
 
@@ -40,6 +43,21 @@ public final class GregorNodes {
     public static List<Integer> otherBrokers(ClusterImage cluster) {
         return cluster.brokers().values().stream()
                 .filter(broker -> !isGregor(broker))
+                .map(BrokerRegistration::id)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether a node with these supported features knows the settings of plugins on topics. */
+    public static boolean knowsTopicSettings(Map<String, VersionRange> features) {
+        VersionRange range = features.get(FEATURE);
+        return range != null && range.max() >= TOPIC_SETTINGS;
+    }
+
+    /** The ids of the registered brokers, fenced or not, that would serve a guarded topic without its filters. */
+    public static List<Integer> brokersWithoutGuards(ClusterImage cluster) {
+        return cluster.brokers().values().stream()
+                .filter(broker -> !knowsTopicSettings(broker.supportedFeatures()))
                 .map(BrokerRegistration::id)
                 .sorted()
                 .toList();

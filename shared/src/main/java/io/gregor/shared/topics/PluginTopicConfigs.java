@@ -1,5 +1,13 @@
 package io.gregor.shared.topics;
 
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.ConfigRecord;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.server.common.ApiMessageAndVersion;
+import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,22 +16,74 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
 
-/** Reads the settings of plugins on topics from the metadata. Immutable. */
+/**
+ * The settings of plugins on topics, as the metadata holds them. Kafka drops unknown keys of a topic when it replays
+ * them, but keeps any key of a broker. So each is stored as {@code TOPIC_ID/KEY} of a broker with a negative id, which
+ * no node has and no request can name. See decision 059. Immutable.
+ */
 public final class PluginTopicConfigs {
     private static final String FILTER = "filter.";
     private static final String PLUGIN = "plugin.";
+    private static final Pattern STORED = Pattern.compile("([\\w-]{22})/(.+)");
 
     private PluginTopicConfigs() {}
 
     /** The keys and values of each topic that has some. It depends only on the image's configs and topics. */
     public static Map<String, Map<String, String>> byTopic(MetadataImage image) {
         Map<String, Map<String, String>> found = new HashMap<>();
-        image.configs().resourceData().forEach((resource, config) -> config.data().forEach((key, value) -> {
-            if (resource.type() == ConfigResource.Type.TOPIC && (key.startsWith(FILTER) || key.startsWith(PLUGIN))) {
-                found.computeIfAbsent(resource.name(), topic -> new HashMap<>()).put(key, value);
+        byId(image).forEach((id, values) -> {
+            TopicImage topic = image.topics().getTopic(id);
+            if (topic != null) {
+                found.put(topic.name(), values);
             }
-        }));
+        });
         return found;
+    }
+
+    /** The keys and values by topic id, also of deleted topics whose keys no controller has removed yet. */
+    public static Map<Uuid, Map<String, String>> byId(MetadataImage image) {
+        Map<Uuid, Map<String, String>> found = new HashMap<>();
+        image.configs().resourceData().forEach((resource, config) -> {
+            if (resource.type() == ConfigResource.Type.BROKER && resource.name().startsWith("-")) {
+                collect(config.data(), found);
+            }
+        });
+        return found;
+    }
+
+    /** The keys and values of one topic; none if it does not exist. */
+    public static Map<String, String> of(MetadataImage image, String name) {
+        TopicImage topic = image.topics().getTopic(name);
+        return topic == null ? Map.of() : of(topic.id(), image.configs()::configMapForResource);
+    }
+
+    /** The keys and values of one topic, from any view of the stored configs. */
+    public static Map<String, String> of(Uuid topicId, Function<ConfigResource, Map<String, String>> configs) {
+        Map<Uuid, Map<String, String>> found = new HashMap<>();
+        collect(configs.apply(resource(topicId)), found);
+        return found.getOrDefault(topicId, Map.of());
+    }
+
+    /** The record that stores a value, or deletes the key if the value is null. */
+    public static ApiMessageAndVersion record(Uuid topicId, String key, @Nullable String value) {
+        ConfigResource resource = resource(topicId);
+        return new ApiMessageAndVersion(
+                new ConfigRecord()
+                        .setResourceType(resource.type().id())
+                        .setResourceName(resource.name())
+                        .setName(topicId + "/" + key)
+                        .setValue(value),
+                (short) 0);
+    }
+
+    /** Whether a key of a topic is in the plugins' namespace. It may be malformed. */
+    public static boolean isOfPlugin(String key) {
+        return key.startsWith(FILTER) || key.startsWith(PLUGIN);
+    }
+
+    /** The {@code filter.NAME.} or {@code plugin.NAME.} of a well-formed key. */
+    public static String prefix(String key) {
+        return key.substring(0, key.indexOf('.', key.indexOf('.') + 1) + 1);
     }
 
     /** The names of the record filters that a topic with these keys needs. */
@@ -32,5 +92,20 @@ public final class PluginTopicConfigs {
                 .filter(key -> key.startsWith(FILTER))
                 .map(key -> key.split("\\.", 3)[1])
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Topics rarely share a resource, so reading or changing one topic's keys does not copy those of all. */
+    private static ConfigResource resource(Uuid topicId) {
+        return new ConfigResource(
+                ConfigResource.Type.BROKER, Integer.toString((int) topicId.getLeastSignificantBits() | Integer.MIN_VALUE));
+    }
+
+    private static void collect(Map<String, String> stored, Map<Uuid, Map<String, String>> into) {
+        stored.forEach((name, value) -> {
+            Matcher parts = STORED.matcher(name);
+            if (parts.matches()) {
+                into.computeIfAbsent(Uuid.fromString(parts.group(1)), id -> new HashMap<>()).put(parts.group(2), value);
+            }
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.controller.internal;
 
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.secrets.ProviderReferences;
 import java.util.HashMap;
@@ -45,9 +46,12 @@ public final class ConfigRules implements ConfigurationValidator {
         switch (resource.type()) {
             case TOPIC -> {
                 requireTopicName(resource.name());
-                LogConfig.validate(
+                Map<String, String> ofKafka = withoutNulls(newConfigs, "topic");
+// PluginTopicWrite has checked these keys of a new topic, and stores them elsewhere.
+ofKafka.keySet().removeIf(PluginTopicConfigs::isOfPlugin);
+LogConfig.validate(
                         existingConfigs,
-                        withoutNulls(newConfigs, "topic"),
+                        ofKafka,
                         topicDefaults.get(),
                         new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled());
             }

@@ -73,7 +73,8 @@ public final class RunningController implements AutoCloseable {
                     public void close() {}
                 })
                 .ifPresent(publisher -> publishers.add(new PublisherInstallation(feed, publisher)));
-        slot.taken();
+        publishers.add(new PublisherInstallation(feed, new DeletedTopicsSweep(controller)));
+slot.taken();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.gregor.handlers.admin;
 
+import io.gregor.handlers.admin.plugin.PluginTopics;
+import org.apache.kafka.common.requests.AbstractRequest;
 import static java.util.Objects.requireNonNull;
 
 import io.gregor.api.Request;
@@ -39,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This node tries per-broker and cluster-wide broker settings before the controller stores them, and responds when
  * they are in effect. Log levels change in this process only. All other resources are forwarded to the controller in
- * one request.
+ * one request, and topics with keys of plugins in another.
  */
 @Component(service = ConfigAlteration.class)
 public final class ConfigAlteration {
@@ -50,6 +52,7 @@ public final class ConfigAlteration {
     private final Forwarding forwarding;
     private final LiveConfig live;
     private final LogLevels levels;
+private final PluginTopics plugins;
 
     @Activate
     public ConfigAlteration(
@@ -57,12 +60,13 @@ public final class ConfigAlteration {
             @Reference(target = "(role=broker)") Authorization authorization,
             @Reference Forwarding forwarding,
             @Reference LiveConfig live,
-            @Reference LogLevels levels) {
+            @Reference LogLevels levels, @Reference PluginTopics plugins) {
         this.config = config;
         this.authorization = authorization;
         this.forwarding = forwarding;
         this.live = live;
         this.levels = levels;
+this.plugins = plugins;
     }
 
     /** Applies the changes of a request, and responds when every resource has a result. */
@@ -72,6 +76,7 @@ public final class ConfigAlteration {
                 .refused(body)
                 .forEach((resource, error) -> outcomes.put(resource, CompletableFuture.completedFuture(error)));
         List<R> others = new ArrayList<>();
+List<R> ofPlugins = new ArrayList<>();
         for (R resource : body.resources()) {
             if (!outcomes.containsKey(resource)) {
                 ResourceChange change = body.change(resource);
@@ -80,16 +85,20 @@ public final class ConfigAlteration {
                     case BROKER_LOGGER ->
                         outcomes.put(
                                 resource, CompletableFuture.completedFuture(changeLevels(change, body.isDryRun())));
-                    default -> others.add(resource);
+                    default -> (PluginTopics.isNeeded(change) ? ofPlugins : others).add(resource);
                 }
             }
         }
         if (!others.isEmpty()) {
-            var stored = store(request, body, others);
+            var stored = store(request, body, body.with(others));
             others.forEach(
                     resource -> outcomes.put(resource, stored.thenApply(errors -> error(errors, body, resource))));
         }
-        respond(request, body, outcomes);
+        if (!ofPlugins.isEmpty()) {
+var stored = plugins.alter(request, ofPlugins.stream().map(body::change).toList(), topics -> store(request, body, body.withTopics(topics)));
+ofPlugins.forEach(resource -> outcomes.put(resource, stored.thenApply(errors -> error(errors, body, resource))));
+}
+respond(request, body, outcomes);
     }
 
     private <R> void respond(
@@ -120,7 +129,7 @@ public final class ConfigAlteration {
                 scope,
                 stored -> body.values(resource, stored),
                 body.isDryRun());
-        return change.run(live, config, () -> store(request, body, List.of(resource))
+        return change.run(live, config, () -> store(request, body, body.with(List.of(resource)))
                 .handle((errors, fault) ->
                         fault == null ? error(errors, body, resource) : ApiError.fromThrowable(fault)));
     }
@@ -141,11 +150,11 @@ public final class ConfigAlteration {
      * the API version.
      */
     private <R> CompletableFuture<Map<ConfigKey, ApiError>> store(
-            Request request, ConfigsRequest<R> body, Collection<R> resources) {
+            Request request, ConfigsRequest<R> body, AbstractRequest some) {
         CompletableFuture<Map<ConfigKey, ApiError>> stored = new CompletableFuture<>();
         forwarding.forward(
                 request,
-                body.with(resources),
+                some,
                 response -> response.ifPresentOrElse(
                         received -> stored.complete(body.errors(received)),
                         () -> stored.completeExceptionally(new UnsupportedVersionException(

@@ -1,5 +1,6 @@
 package io.gregor.handlers.admin;
 
+import io.gregor.handlers.admin.plugin.PluginTopics;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
@@ -16,10 +17,12 @@ import org.osgi.service.component.annotations.Reference;
 @ServesApi(api_key = 19, api_brief = true)
 public final class CreateTopicsHandler implements RequestHandler {
     private final PartitionRoom room;
+private final PluginTopics plugins;
 
     @Activate
-    public CreateTopicsHandler(@Reference PartitionRoom room) {
+    public CreateTopicsHandler(@Reference PartitionRoom room, @Reference PluginTopics plugins) {
         this.room = room;
+this.plugins = plugins;
     }
 
     @Override
@@ -27,6 +30,6 @@ public final class CreateTopicsHandler implements RequestHandler {
         room.forwardIfItFits(
                 request,
                 partitions ->
-                        partitions.of(request.body(CreateTopicsRequest.class).data()));
+                        partitions.of(request.body(CreateTopicsRequest.class).data()), forwarding -> plugins.create(request, forwarding));
     }
 }

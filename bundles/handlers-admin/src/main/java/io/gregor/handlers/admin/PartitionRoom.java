@@ -1,5 +1,6 @@
 package io.gregor.handlers.admin;
 
+import java.util.function.Consumer;
 import io.gregor.api.Request;
 import io.gregor.handlers.admin.internal.NewPartitions;
 import io.gregor.internal.broker.Forwarding;
@@ -38,6 +39,10 @@ public final class PartitionRoom {
     }
 
     void forwardIfItFits(Request request, UnaryOperator<NewPartitions> count) {
+forwardIfItFits(request, count, to -> to.forward(request));
+}
+
+void forwardIfItFits(Request request, UnaryOperator<NewPartitions> count, Consumer<Forwarding> forward) {
         try {
             count.apply(new NewPartitions(brokerId, metadata.image(), authorization, request.context()))
                     .requireRoom(() -> LogRoom.beside(logs.manager()));
@@ -45,6 +50,6 @@ public final class PartitionRoom {
             request.respondError(noRoom);
             return;
         }
-        forwarding.forward(request);
+        forward.accept(forwarding);
     }
 }

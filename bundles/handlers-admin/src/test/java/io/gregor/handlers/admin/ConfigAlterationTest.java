@@ -1,5 +1,10 @@
 package io.gregor.handlers.admin;
 
+import io.gregor.handlers.admin.plugin.PluginTopics;
+import io.gregor.handlers.admin.plugin.TopicDefinitions;
+import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.testing.Fake;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
@@ -179,7 +184,7 @@ class ConfigAlterationTest {
     }
 
     private ConfigAlteration alteration(FakeController to) {
-        return new ConfigAlteration(config, new FakeAuthorization(), to, live, levels);
+        return new ConfigAlteration(config, new FakeAuthorization(), to, live, levels, new PluginTopics(new TopicDefinitions(), Fake.of(ServedMetadata.class, Map.of()), new FakeAuthorization()));
     }
 
     private AbstractResponse response(AbstractRequest body) {

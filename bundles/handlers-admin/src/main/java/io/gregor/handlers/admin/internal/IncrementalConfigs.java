@@ -1,5 +1,7 @@
 package io.gregor.handlers.admin.internal;
 
+import java.util.ArrayList;
+import org.apache.kafka.common.config.ConfigResource;
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
 import java.util.Collection;
@@ -64,7 +66,18 @@ public record IncrementalConfigs(IncrementalAlterConfigsRequestData data, short 
     }
 
     @Override
-    public Map<ConfigKey, ApiError> errors(AbstractResponse response) {
+    public AbstractRequest withTopics(Map<String, List<SettingChange>> topics) {
+List<AlterConfigsResource> resources = new ArrayList<>();
+topics.forEach((topic, settings) -> {
+AlterConfigsResource resource = new AlterConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName(topic);
+settings.forEach(one -> resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName(one.key()).setConfigOperation(one.operation()).setValue(one.value())));
+resources.add(resource);
+});
+return with(resources);
+}
+
+@Override
+public Map<ConfigKey, ApiError> errors(AbstractResponse response) {
         Map<ConfigKey, ApiError> errors = new HashMap<>();
         for (AlterConfigsResourceResponse one :
                 ((IncrementalAlterConfigsResponse) response).data().responses()) {
