@@ -3,6 +3,7 @@ package io.gregor.testing;
 import io.gregor.api.NodeSettings;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Plugin settings that a unit test can change. Owned by the test's thread. */
@@ -19,13 +20,22 @@ public final class FakeNodeSettings implements NodeSettings {
      * Has the owner validate and apply a new value. If the owner throws, the exception propagates and nothing changes.
      */
     public void set(String key, String value) {
+        change(proposed -> proposed.put(key, value));
+    }
+
+    /** Like {@link #set}, but deletes the value, so that the default applies again. */
+    public void unset(String key) {
+        change(proposed -> proposed.remove(key));
+    }
+
+    private void change(Consumer<Map<String, String>> edit) {
         if (owner == null) {
             throw new IllegalStateException("no owner");
         }
         Map<String, String> proposed = new TreeMap<>(values);
-        proposed.put(key, value);
+        edit.accept(proposed);
         owner.prepare(Map.copyOf(proposed)).run();
-        values.put(key, value);
+        edit.accept(values);
     }
 
     /** Whether an owner is registered. */

@@ -1,6 +1,10 @@
 package io.gregor.api;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -25,6 +29,31 @@ public interface NodeSettings {
      * @throws IllegalArgumentException if the prefix is reserved or malformed
      */
     Owned own(String prefix, SettingsOwner owner);
+
+    /**
+     * Like {@link #own(String, SettingsOwner)}, for keys with types, defaults and help. DescribeConfigs and the shell show
+     * them while the owner is registered, but never a value of the type {@code PASSWORD}. The owner gets only the defined
+     * keys; the node lists another stored key as not applied.
+     *
+     * @param prefix as for the other method
+     * @param definition full keys, each with the prefix; a key without a default must be in {@code server.properties}
+     * @param owner gets values that have passed their validators, and is otherwise like {@link SettingsOwner#prepare}
+     * @return the registration; close it when the plugin no longer needs the keys
+     * @throws org.apache.kafka.common.config.ConfigException if the current values are refused
+     * @throws IllegalArgumentException if the prefix is reserved or malformed, or a key lacks it
+     */
+    default Owned own(String prefix, ConfigDef definition, Function<AbstractConfig, Runnable> owner) {
+        for (String key : definition.names()) {
+            if (!key.startsWith(prefix)) {
+                throw new IllegalArgumentException("key=" + key + " must start with prefix=" + prefix);
+            }
+        }
+        return own(prefix, values -> {
+            Map<String, String> defined = new HashMap<>(values);
+            defined.keySet().retainAll(definition.names());
+            return owner.apply(new AbstractConfig(definition, defined, false));
+        });
+    }
 
     /** The registration of an owner. The owner receives changes until it is closed. */
     @ProviderType

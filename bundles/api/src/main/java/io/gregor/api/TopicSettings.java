@@ -15,13 +15,16 @@ import org.osgi.annotation.versioning.ConsumerType;
  *   <li>{@code filter.NAME.KEY} <em>guards</em> the topic: a broker serves it only through the record filter NAME.
  *   <li>{@code plugin.NAME.KEY} is only a setting, and the topic is served without the plugin too.
  * </ul>
+ *
+ * <p>NAME and KEY have up to 100 characters each. A value has up to 32,767 bytes, and a topic up to 100 such keys with
+ * 256 KiB in all. A default guards no topic. AlterConfigs replaces only the keys of the names that it has.
  */
 @ConsumerType
 public interface TopicSettings {
 
     /**
-     * The keys with their types, defaults, validators and help. A value of the type {@code PASSWORD} is a secret. Any
-     * thread may call it; it must not block.
+     * The keys with their types, defaults, validators and help. A value of the type {@code PASSWORD} is a secret, and
+     * the type {@code CLASS} is not allowed. Any thread may call it; it must not block.
      *
      * @return the same definition each time, with full keys
      */
@@ -29,7 +32,9 @@ public interface TopicSettings {
 
     /**
      * Checks a topic's values together, before they are stored. Each has passed its own validator. Any thread may call
-     * it, also for a dry run.
+     * it, also for a dry run. It may block; the broker interrupts it and refuses the change when a request's checks
+     * take 10 seconds. Only the broker that has the request calls it, for an authorized client, and not when the last of
+     * its keys is deleted. During a trial, the live version checks.
      *
      * @param topic the topic, which may not exist yet
      * @param proposed the values that the topic would have, with the defaults

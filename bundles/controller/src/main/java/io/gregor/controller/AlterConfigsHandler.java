@@ -1,10 +1,10 @@
 package io.gregor.controller;
 
-import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.controller.internal.ConfigChanges;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.node.Configurations;
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
@@ -79,9 +79,9 @@ public final class AlterConfigsHandler implements RequestHandler {
         public CompletableFuture<Map<ConfigResource, ApiError>> store(
                 Map<ConfigResource, Map<String, String>> changes) {
             if (PluginTopicWrite.isNeeded(changes)) {
-return alteration.withPluginKeys(request, isDryRun, (write, policy) -> write.replace(changes, policy));
-}
-return alteration
+                return alteration.withPluginKeys(request, isDryRun, (write, policy) -> write.replace(changes, policy));
+            }
+            return alteration
                     .calls()
                     .controller()
                     .legacyAlterConfigs(

@@ -1,13 +1,9 @@
 package io.gregor.controller;
 
-import io.gregor.controller.internal.PluginTopicWrite;
-import java.util.OptionalLong;
-import java.util.function.BiFunction;
-import org.apache.kafka.controller.ControllerWrite;
-import org.apache.kafka.server.policy.AlterConfigPolicy;
 import io.gregor.api.Request;
 import io.gregor.controller.internal.ConfigAuthorization;
 import io.gregor.controller.internal.ConfigChanges;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.Configurations;
@@ -22,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
@@ -30,7 +28,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.controller.ControllerWrite;
 import org.apache.kafka.controller.ResultOrError;
+import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -66,7 +66,7 @@ public final class ConfigAlteration {
     private final String nodeId;
     private final LiveConfig live;
     private final LogLevels levels;
-private final AlterConfigPolicy policy;
+    private final AlterConfigPolicy policy;
 
     /** Creates the component. */
     @Activate
@@ -74,13 +74,14 @@ private final AlterConfigPolicy policy;
             @Reference ControllerCalls calls,
             @Reference NodeConfig config,
             @Reference LiveConfig live,
-            @Reference LogLevels levels, @Reference PolicyServices policies) {
+            @Reference LogLevels levels,
+            @Reference PolicyServices policies) {
         this.calls = calls;
         this.config = config;
         this.nodeId = Integer.toString(config.nodeId());
         this.live = live;
         this.levels = levels;
-this.policy = policies.policies().alterConfigCalls();
+        this.policy = policies.policies().alterConfigCalls();
     }
 
     ControllerCalls calls() {
@@ -124,12 +125,17 @@ this.policy = policies.policies().alterConfigCalls();
     }
 
     /** Stores changes among which a topic has keys of plugins. */
-<T> CompletableFuture<T> withPluginKeys(Request request, boolean isDryRun, BiFunction<PluginTopicWrite, AlterConfigPolicy, T> store) {
-boolean isForwarded = ControllerCalls.isForwarded(request);
-return ControllerWrite.run(calls.controller(), "alterConfigs", OptionalLong.empty(), write -> store.apply(new PluginTopicWrite(write, isForwarded, isDryRun), policy));
-}
+    <T> CompletableFuture<T> withPluginKeys(
+            Request request, boolean isDryRun, BiFunction<PluginTopicWrite, AlterConfigPolicy, T> store) {
+        boolean isForwarded = ControllerCalls.isForwarded(request);
+        return ControllerWrite.run(
+                calls.controller(),
+                "alterConfigs",
+                OptionalLong.empty(),
+                write -> store.apply(new PluginTopicWrite(write, isForwarded, isDryRun), policy));
+    }
 
-/** Changes log levels of this node, or returns the error. */
+    /** Changes log levels of this node, or returns the error. */
     ConfigChanges.Outcome alterLoggers(
             Request request, ConfigResource resource, List<SettingChange> changes, boolean isDryRun) {
         return ConfigChanges.Outcome.of(resource, changeLevels(request, resource.name(), changes, isDryRun));

@@ -1,17 +1,15 @@
 package io.gregor.controller;
 
-import io.gregor.controller.internal.PluginTopicWrite;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.controller.ControllerRequestContext;
-import org.apache.kafka.controller.ControllerWrite;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.controller.internal.DuplicateDetector;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.Configurations;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
@@ -24,6 +22,8 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.controller.ControllerRequestContext;
+import org.apache.kafka.controller.ControllerWrite;
 import org.apache.kafka.server.quota.ControllerMutationQuota;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,22 +58,28 @@ public final class CreateTopicsHandler implements RequestHandler {
                 request,
                 quota,
                 create(
-                                ControllerCalls.context(request, data.timeoutMs(), quota),
-                                allowed,
-                                describable(request.context(), names.once()),
-                                ControllerCalls.isForwarded(request)),
+                        ControllerCalls.context(request, data.timeoutMs(), quota),
+                        allowed,
+                        describable(request.context(), names.once()),
+                        ControllerCalls.isForwarded(request)),
                 created -> new CreateTopicsResponse(withRefused(created, names, creatable)));
     }
 
     private CompletableFuture<CreateTopicsResponseData> create(
-ControllerRequestContext context, CreateTopicsRequestData data, Set<String> describable, boolean isForwarded) {
-if (data.topics().stream().noneMatch(PluginTopicWrite::isNeeded)) {
-return calls.controller().createTopics(context, data, describable, isForwarded);
-}
-return ControllerWrite.run(calls.controller(), "createTopics", context.deadlineNs(), write -> new PluginTopicWrite(write, isForwarded, data.validateOnly()).create(context, data, describable));
-}
+            ControllerRequestContext context,
+            CreateTopicsRequestData data,
+            Set<String> describable,
+            boolean isForwarded) {
+        if (data.topics().stream().noneMatch(PluginTopicWrite::isNeeded)) {
+            return calls.controller().createTopics(context, data, describable, isForwarded);
+        }
+        return ControllerWrite.run(
+                calls.controller(), "createTopics", context.deadlineNs(), write -> new PluginTopicWrite(
+                                write, isForwarded, data.validateOnly())
+                        .create(context, data, describable));
+    }
 
-private Set<String> creatable(RequestContext client, Set<String> names) {
+    private Set<String> creatable(RequestContext client, Set<String> names) {
         Set<String> possible = new LinkedHashSet<>(names);
         possible.remove(Topic.CLUSTER_METADATA_TOPIC_NAME);
         Authorization authorization = calls.authorization();

@@ -1,10 +1,10 @@
 package io.gregor.controller;
 
-import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.controller.internal.ConfigChanges;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.node.Configurations;
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
@@ -105,9 +105,10 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler {
             Map<ConfigResource, Map<String, Map.Entry<OpType, String>>> operations = new HashMap<>();
             changes.forEach((resource, change) -> operations.put(resource, operations(change)));
             if (PluginTopicWrite.isNeeded(operations)) {
-return alteration.withPluginKeys(request, isDryRun, (write, policy) -> write.change(operations, policy));
-}
-return alteration
+                return alteration.withPluginKeys(
+                        request, isDryRun, (write, policy) -> write.change(operations, policy));
+            }
+            return alteration
                     .calls()
                     .controller()
                     .incrementalAlterConfigs(

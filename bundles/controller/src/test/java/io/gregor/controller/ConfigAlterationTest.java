@@ -231,7 +231,12 @@ class ConfigAlterationTest {
     }
 
     private ConfigAlteration alteration() {
-        return new ConfigAlteration(new ControllerCalls(controller.controller(), authorization), node, live, levels, new PolicyServices(node));
+        return new ConfigAlteration(
+                new ControllerCalls(controller.controller(), authorization),
+                node,
+                live,
+                levels,
+                new PolicyServices(node));
     }
 
     private Map<ConfigResource, ApiError> store(Map<?, ?> changes) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.testing.Fake;
+import io.gregor.testing.Handovers;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ServedTopicNamesTest {
     private static final Uuid ORDERS = new Uuid(1, 1);
 
-    private final ServedTopicNames names = new ServedTopicNames();
+    private final ServedTopicNames names = new ServedTopicNames(Handovers.ofRunningNode());
     private final ServedMetadata metadata =
             Fake.of(ServedMetadata.class, Map.of("cache", Fake.of(MetadataCache.class, (proxy, method, arguments) -> {
                 if (method.getName().equals("getTopicName")) {

@@ -5,8 +5,10 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Proposal;
+import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.shell.internal.Address;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
@@ -58,6 +60,9 @@ public final class ChangeSubmitter {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<TransportView> transports = List.of();
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<NodeReconfigurable> parts = List.of();
+
     /** Takes the static configuration. */
     @Activate
     public ChangeSubmitter(@Reference NodeConfig fixed) {
@@ -80,7 +85,7 @@ public final class ChangeSubmitter {
 
     /** Returns a snapshot of the settings. */
     CurrentSettings current() {
-        return CurrentSettings.of(live(), live().reloaded().orElse(fixed));
+        return CurrentSettings.of(live(), live().reloaded().orElse(fixed), PluginKeys.of(parts));
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.gregor.shell;
 
 import io.gregor.internal.metadata.QuorumMember;
+import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
 import io.gregor.shared.text.Printable;
+import io.gregor.shared.topics.IgnoredGuards;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
@@ -33,6 +35,9 @@ public final class StatusCommands implements CommandSet {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable QuorumMember member;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ServedMetadata metadata;
 
     /** Called by Declarative Services. */
     @Activate
@@ -68,6 +73,10 @@ public final class StatusCommands implements CommandSet {
         if (state.isReady()) {
             return quorum.flatMap(QuorumMember::missingVote)
                             .map(line -> Printable.of(line) + "\n")
+                            .orElse("")
+                    + Optional.ofNullable(metadata)
+                            .flatMap(served -> IgnoredGuards.of(served.image()).alert())
+                            .map(line -> line + "\n")
                             .orElse("")
                     + state.text();
         }

@@ -8,8 +8,10 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.RecordReader;
 import io.gregor.shell.internal.topic.RecordWriter;
+import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.Topics;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.apache.felix.service.command.Descriptor;
@@ -36,7 +38,7 @@ public final class TopicCommands implements CommandSet {
     @Command(name = "topic:list", example = "topic:list --sort -records --top 5")
     @Descriptor("topics of the cluster: partitions, replicas, problems, records, own settings")
     public Table list(List<String> filters) {
-        return cluster.with(calls -> new Topics(calls).list()).matching(filters);
+        return cluster.with(calls -> new Topics(calls).list(nodeId)).matching(filters);
     }
 
     @Command(name = "topic:create", example = "topic:create orders --partitions 6 --set retention.ms=86400000")
@@ -55,6 +57,39 @@ public final class TopicCommands implements CommandSet {
                 words.number("--replication-factor", 1, Short.MAX_VALUE).orElse(-1),
                 words.pairs(words.values("--set")));
         return cluster.with(calls -> new Topics(calls).create(nodeId, wanted, words.has("--dry-run")));
+    }
+
+    @Command(name = "topic:settings", example = "topic:settings orders from=topic")
+    @Descriptor("a topic's keys, Kafka's and the plugins', with value, type and help")
+    @Arguments({"TOPIC: a topic that exists", Table.FILTERS})
+    public Table settings(ParsedArguments words) {
+        return cluster.with(calls -> new TopicConfigs(calls, nodeId).show(words.word(0)))
+                .matching(words.from(1));
+    }
+
+    @Command(name = "topic:set", example = "topic:set orders retention.ms=86400000")
+    @Descriptor("sets values of a topic, all of them or none")
+    @Arguments({
+        "TOPIC: a topic that exists",
+        "KEY=VALUE...: a setting of Kafka or a plugin; gregor.force=true allows a key filter.* beside Kafka's brokers",
+        "[--dry-run]: validates the change without applying it"
+    })
+    public Details set(ParsedArguments words) {
+        Map<String, String> values = words.pairs(words.from(1));
+        return cluster.with(
+                calls -> new TopicConfigs(calls, nodeId).set(words.word(0), values, words.has("--dry-run")));
+    }
+
+    @Command(name = "topic:unset", example = "topic:unset orders retention.ms")
+    @Descriptor("deletes values of a topic, also those of a plugin that is gone")
+    @Arguments({
+        "TOPIC: a topic that exists",
+        "KEY...: keys that are set on it",
+        "[--dry-run]: validates the change without applying it"
+    })
+    public Details unset(ParsedArguments words) {
+        return cluster.with(
+                calls -> new TopicConfigs(calls, nodeId).unset(words.word(0), words.from(1), words.has("--dry-run")));
     }
 
     @Command(name = "topic:write", example = "topic:write orders hello --key customer-7")

@@ -51,7 +51,7 @@ public final class ProposedValues {
     }
 
     /** Returns the new value of one key of a definition; null deletes the key. */
- public static @Nullable String value(SettingChange change, Map<String, String> stored, ConfigDef definition) {
+    public static @Nullable String value(SettingChange change, Map<String, String> stored, ConfigDef definition) {
         return switch (change.checkedType()) {
             case SET -> change.requiredValue();
             case DELETE -> null;
@@ -76,7 +76,8 @@ public final class ProposedValues {
         return String.join(SEPARATOR, list);
     }
 
-    private static List<String> list(SettingChange change, String operation, Map<String, String> stored, ConfigDef definition) {
+    private static List<String> list(
+            SettingChange change, String operation, Map<String, String> stored, ConfigDef definition) {
         ConfigKey key = definition.configKeys().get(change.key());
         if (key == null) {
             throw new InvalidConfigurationException("Unknown config name: " + change.key());

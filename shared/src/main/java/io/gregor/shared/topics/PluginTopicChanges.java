@@ -1,5 +1,7 @@
 package io.gregor.shared.topics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gregor.shared.text.Printable;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,7 +15,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** What brokers and controllers agree on when the settings of plugins on a topic change. Immutable. */
 public final class PluginTopicChanges {
     /** With {@code true}, a request guards a topic although some brokers ignore guards. It is not stored. */
@@ -52,14 +54,15 @@ public final class PluginTopicChanges {
     }
 
     /** Throws InvalidConfigurationException if a plugin must not define this key. */
-public static void requireDefinable(ConfigDef.ConfigKey key) {
-requireKey(key.name);
-if (key.type == ConfigDef.Type.CLASS) {
-throw new InvalidConfigurationException("key=" + key.name + " must not have the type CLASS: the right to change a topic would load any class");
-}
-}
+    public static void requireDefinable(ConfigDef.ConfigKey key) {
+        requireKey(key.name);
+        if (key.type == ConfigDef.Type.CLASS) {
+            throw new InvalidConfigurationException("key=" + key.name
+                    + " must not have the type CLASS: the right to change a topic would load any class");
+        }
+    }
 
-/**
+    /**
      * Returns a topic's values after a change.
      *
      * @param values the new value of each key; null deletes it
@@ -71,14 +74,18 @@ throw new InvalidConfigurationException("key=" + key.name + " must not have the 
         values.keySet().forEach(PluginTopicChanges::requireKey);
         Map<String, String> after = new TreeMap<>(stored);
         if (isReplacing) {
-            Set<String> prefixes = values.keySet().stream().map(PluginTopicConfigs::prefix).collect(Collectors.toSet());
+            Set<String> prefixes =
+                    values.keySet().stream().map(PluginTopicConfigs::prefix).collect(Collectors.toSet());
             after.keySet().removeIf(key -> prefixes.contains(PluginTopicConfigs.prefix(key)));
         }
         values.forEach((key, value) -> {
             if (value == null) {
                 after.remove(key);
             } else {
-                requireAtMost("the value of key=" + key + " is too long: bytes", value.getBytes(UTF_8).length, Short.MAX_VALUE);
+                requireAtMost(
+                        "the value of key=" + key + " is too long: bytes",
+                        value.getBytes(UTF_8).length,
+                        Short.MAX_VALUE);
                 after.put(key, value);
             }
         });
@@ -99,7 +106,9 @@ throw new InvalidConfigurationException("key=" + key.name + " must not have the 
         StringBuilder all = new StringBuilder();
         new TreeMap<>(values).forEach((key, value) -> all.append(key + "=" + value.length() + ":" + value));
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(all.toString().getBytes(UTF_8)));
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256")
+                            .digest(all.toString().getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException("this Java has no SHA-256", missing);
         }

@@ -1,20 +1,20 @@
 package io.gregor.shared.topics;
 
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.metadata.ConfigRecord;
-import org.apache.kafka.image.TopicImage;
-import org.apache.kafka.server.common.ApiMessageAndVersion;
-import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.server.common.ApiMessageAndVersion;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of plugins on topics, as the metadata holds them. Kafka drops unknown keys of a topic when it replays
@@ -97,14 +97,16 @@ public final class PluginTopicConfigs {
     /** Topics rarely share a resource, so reading or changing one topic's keys does not copy those of all. */
     private static ConfigResource resource(Uuid topicId) {
         return new ConfigResource(
-                ConfigResource.Type.BROKER, Integer.toString((int) topicId.getLeastSignificantBits() | Integer.MIN_VALUE));
+                ConfigResource.Type.BROKER,
+                Integer.toString((int) topicId.getLeastSignificantBits() | Integer.MIN_VALUE));
     }
 
     private static void collect(Map<String, String> stored, Map<Uuid, Map<String, String>> into) {
         stored.forEach((name, value) -> {
             Matcher parts = STORED.matcher(name);
             if (parts.matches()) {
-                into.computeIfAbsent(Uuid.fromString(parts.group(1)), id -> new HashMap<>()).put(parts.group(2), value);
+                into.computeIfAbsent(Uuid.fromString(parts.group(1)), id -> new HashMap<>())
+                        .put(parts.group(2), value);
             }
         });
     }

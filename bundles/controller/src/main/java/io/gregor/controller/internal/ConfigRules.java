@@ -1,8 +1,8 @@
 package io.gregor.controller.internal;
 
-import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.secrets.ProviderReferences;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -47,9 +47,9 @@ public final class ConfigRules implements ConfigurationValidator {
             case TOPIC -> {
                 requireTopicName(resource.name());
                 Map<String, String> ofKafka = withoutNulls(newConfigs, "topic");
-// PluginTopicWrite has checked these keys of a new topic, and stores them elsewhere.
-ofKafka.keySet().removeIf(PluginTopicConfigs::isOfPlugin);
-LogConfig.validate(
+                // PluginTopicWrite has checked these keys of a new topic, and stores them elsewhere.
+                ofKafka.keySet().removeIf(PluginTopicConfigs::isOfPlugin);
+                LogConfig.validate(
                         existingConfigs,
                         ofKafka,
                         topicDefaults.get(),

@@ -11,6 +11,7 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.loader.LoaderManifest;
 import org.apache.kafka.image.publisher.MetadataPublisher;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
+
 /**
  * Removes the plugins' settings of deleted topics while this controller is active, whichever controller deleted them.
  * Until then they apply to nothing, because a topic id never returns. Owned by the metadata loader thread.
@@ -35,18 +36,22 @@ final class DeletedTopicsSweep implements MetadataPublisher {
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
         // A topic that is created and deleted within one delta shows only in its configs.
         isDue |= delta.configsDelta() != null
-                || (delta.topicsDelta() != null && !delta.topicsDelta().deletedTopicIds().isEmpty());
+                || (delta.topicsDelta() != null
+                        && !delta.topicsDelta().deletedTopicIds().isEmpty());
         if (!isDue || !controller.isActive() || !writing.isDone()) {
             return;
         }
         List<ApiMessageAndVersion> records = PluginTopicConfigs.byId(image).entrySet().stream()
                 .filter(topic -> image.topics().getTopic(topic.getKey()) == null)
-                .flatMap(topic -> topic.getValue().keySet().stream().map(key -> PluginTopicConfigs.record(topic.getKey(), key, null)))
+                .flatMap(topic -> topic.getValue().keySet().stream()
+                        .map(key -> PluginTopicConfigs.record(topic.getKey(), key, null)))
                 .limit(RECORDS_PER_WRITE)
                 .toList();
         isDue = !records.isEmpty();
         if (isDue) {
-            writing = ControllerWrite.run(controller, "sweepDeletedTopics", OptionalLong.empty(), write -> write.records().addAll(records));
+            writing =
+                    ControllerWrite.run(controller, "sweepDeletedTopics", OptionalLong.empty(), write -> write.records()
+                            .addAll(records));
         }
     }
 }

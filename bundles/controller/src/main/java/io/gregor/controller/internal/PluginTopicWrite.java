@@ -36,6 +36,7 @@ import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Stores the settings of plugins on topics in one batch with the rest of their request. The controller needs no plugin:
  * it takes only what a broker has checked. Owned by the controller thread; made for one request.
@@ -68,14 +69,16 @@ public final class PluginTopicWrite {
     }
 
     private static boolean isNeeded(ConfigResource resource, Map<String, ?> change) {
-        return resource.type() == ConfigResource.Type.TOPIC && change.keySet().stream().anyMatch(PluginTopicChanges::isOwn);
+        return resource.type() == ConfigResource.Type.TOPIC
+                && change.keySet().stream().anyMatch(PluginTopicChanges::isOwn);
     }
 
     /** Serves CreateTopics, and changes the request. The keys pass through Kafka's code, so that its policies see them. */
     public CreateTopicsResponseData create(
             ControllerRequestContext context, CreateTopicsRequestData request, Set<String> describable) {
         List<CreatableTopicResult> refused = new ArrayList<>();
-        for (CreatableTopic topic : request.topics().stream().filter(PluginTopicWrite::isNeeded).toList()) {
+        for (CreatableTopic topic :
+                request.topics().stream().filter(PluginTopicWrite::isNeeded).toList()) {
             try {
                 prepare(topic);
             } catch (ApiException refusal) {
@@ -87,9 +90,12 @@ public final class PluginTopicWrite {
             }
         }
         CreateTopicsResponseData response = write.createTopics(context, request, describable, isForwarded);
-        write.records().replaceAll(record -> record.message() instanceof ConfigRecord config && PluginTopicConfigs.isOfPlugin(config.name())
-                ? PluginTopicConfigs.record(response.topics().find(config.resourceName()).topicId(), config.name(), config.value())
-                : record);
+        write.records()
+                .replaceAll(record -> record.message() instanceof ConfigRecord config
+                                && PluginTopicConfigs.isOfPlugin(config.name())
+                        ? PluginTopicConfigs.record(
+                                response.topics().find(config.resourceName()).topicId(), config.name(), config.value())
+                        : record);
         response.topics().addAll(refused);
         return response;
     }
@@ -103,7 +109,8 @@ public final class PluginTopicWrite {
         values.keySet().removeIf(key -> !PluginTopicChanges.isOwn(key));
         count(PluginTopicChanges.after(Map.of(), values, false));
         topic.configs().removeIf(config -> values.containsKey(config.name()));
-        values.forEach((key, value) -> topic.configs().add(new HiddenConfig().setName(key).setValue(value)));
+        values.forEach((key, value) ->
+                topic.configs().add(new HiddenConfig().setName(key).setValue(value)));
     }
 
     /** Serves IncrementalAlterConfigs. The broker has turned APPEND and SUBTRACT into SET. */
@@ -113,14 +120,16 @@ public final class PluginTopicWrite {
                 changes,
                 (topic, change) -> {
                     Map<String, @Nullable String> values = new HashMap<>();
-                    change.forEach((key, operation) -> values.put(key, operation.getKey() == OpType.DELETE ? null : operation.getValue()));
+                    change.forEach((key, operation) ->
+                            values.put(key, operation.getKey() == OpType.DELETE ? null : operation.getValue()));
                     return records(topic, values, false, policy);
                 },
                 rest -> write.incrementalAlterConfigs(rest, isForwarded));
     }
 
     /** Serves AlterConfigs. */
-    public Map<ConfigResource, ApiError> replace(Map<ConfigResource, Map<String, String>> changes, AlterConfigPolicy policy) {
+    public Map<ConfigResource, ApiError> replace(
+            Map<ConfigResource, Map<String, String>> changes, AlterConfigPolicy policy) {
         return alter(
                 changes,
                 (topic, change) -> records(topic, new HashMap<>(change), true, policy),
@@ -163,7 +172,8 @@ public final class PluginTopicWrite {
         String digest = values.remove(PluginTopicChanges.CHECKED);
         requireChecked(digest != null);
         Uuid id = write.topicId(topic.name())
-                .orElseThrow(() -> new UnknownTopicOrPartitionException("The topic '" + topic.name() + "' does not exist."));
+                .orElseThrow(
+                        () -> new UnknownTopicOrPartitionException("The topic '" + topic.name() + "' does not exist."));
         Map<String, String> stored = PluginTopicConfigs.of(id, write::configs);
         if (!PluginTopicChanges.digest(stored).equals(digest)) {
             throw PluginTopicChanges.STALE.exception(
@@ -177,7 +187,9 @@ public final class PluginTopicWrite {
         Map<String, @Nullable String> changed = new TreeMap<>(set);
         stored.keySet().stream().filter(key -> !after.containsKey(key)).forEach(key -> changed.put(key, null));
         ask(policy, new AlterConfigPolicy.RequestMetadata(topic, new HashMap<>(changed)));
-        return changed.keySet().stream().map(key -> PluginTopicConfigs.record(id, key, changed.get(key))).toList();
+        return changed.keySet().stream()
+                .map(key -> PluginTopicConfigs.record(id, key, changed.get(key)))
+                .toList();
     }
 
     private static void ask(AlterConfigPolicy policy, AlterConfigPolicy.RequestMetadata change) {
@@ -188,7 +200,9 @@ public final class PluginTopicWrite {
         } catch (ConfigException refusal) {
             throw new InvalidConfigurationException(refusal.getMessage(), refusal);
         } catch (Exception | Error fault) {
-            LOGGER.error("the policy for settings failed: topic={}", change.resource().name(),
+            LOGGER.error(
+                    "the policy for settings failed: topic={}",
+                    change.resource().name(),
                     SecretValues.of(change.configs(), key -> false).hiddenIn(fault));
             throw new UnknownServerException(fault);
         }

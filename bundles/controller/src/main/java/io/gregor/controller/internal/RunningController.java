@@ -74,7 +74,7 @@ public final class RunningController implements AutoCloseable {
                 })
                 .ifPresent(publisher -> publishers.add(new PublisherInstallation(feed, publisher)));
         publishers.add(new PublisherInstallation(feed, new DeletedTopicsSweep(controller)));
-slot.taken();
+        slot.taken();
     }
 
     /**

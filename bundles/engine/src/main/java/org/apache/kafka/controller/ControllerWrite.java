@@ -15,11 +15,8 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.controller.Controller;
-import org.apache.kafka.controller.ControllerRequestContext;
-import org.apache.kafka.controller.ControllerResult;
-import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
+
 /**
  * One write of the quorum controller, in which a caller adds records to those of Kafka's operations. All are stored in
  * one batch, or none. Reads see earlier writes, committed or not, but not this one. Owned by the controller thread.
@@ -68,7 +65,10 @@ public final class ControllerWrite {
 
     /** As {@link Controller#createTopics}. */
     public CreateTopicsResponseData createTopics(
-            ControllerRequestContext context, CreateTopicsRequestData request, Set<String> describable, boolean isForwarded) {
+            ControllerRequestContext context,
+            CreateTopicsRequestData request,
+            Set<String> describable,
+            boolean isForwarded) {
         return add(controller.replicationControl().createTopics(context, request, describable, isForwarded));
     }
 

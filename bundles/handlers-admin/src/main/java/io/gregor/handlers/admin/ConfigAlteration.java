@@ -1,7 +1,5 @@
 package io.gregor.handlers.admin;
 
-import io.gregor.handlers.admin.plugin.PluginTopics;
-import org.apache.kafka.common.requests.AbstractRequest;
 import static java.util.Objects.requireNonNull;
 
 import io.gregor.api.Request;
@@ -10,6 +8,7 @@ import io.gregor.handlers.admin.internal.ConfigKey;
 import io.gregor.handlers.admin.internal.ConfigsRequest;
 import io.gregor.handlers.admin.internal.Refusal;
 import io.gregor.handlers.admin.internal.ResourceChange;
+import io.gregor.handlers.admin.plugin.PluginTopics;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
@@ -19,7 +18,6 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.admin.LogLevelChanges;
 import io.gregor.shared.admin.TriedChange;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
@@ -52,7 +51,7 @@ public final class ConfigAlteration {
     private final Forwarding forwarding;
     private final LiveConfig live;
     private final LogLevels levels;
-private final PluginTopics plugins;
+    private final PluginTopics plugins;
 
     @Activate
     public ConfigAlteration(
@@ -60,13 +59,14 @@ private final PluginTopics plugins;
             @Reference(target = "(role=broker)") Authorization authorization,
             @Reference Forwarding forwarding,
             @Reference LiveConfig live,
-            @Reference LogLevels levels, @Reference PluginTopics plugins) {
+            @Reference LogLevels levels,
+            @Reference PluginTopics plugins) {
         this.config = config;
         this.authorization = authorization;
         this.forwarding = forwarding;
         this.live = live;
         this.levels = levels;
-this.plugins = plugins;
+        this.plugins = plugins;
     }
 
     /** Applies the changes of a request, and responds when every resource has a result. */
@@ -76,7 +76,7 @@ this.plugins = plugins;
                 .refused(body)
                 .forEach((resource, error) -> outcomes.put(resource, CompletableFuture.completedFuture(error)));
         List<R> others = new ArrayList<>();
-List<R> ofPlugins = new ArrayList<>();
+        List<R> ofPlugins = new ArrayList<>();
         for (R resource : body.resources()) {
             if (!outcomes.containsKey(resource)) {
                 ResourceChange change = body.change(resource);
@@ -95,10 +95,14 @@ List<R> ofPlugins = new ArrayList<>();
                     resource -> outcomes.put(resource, stored.thenApply(errors -> error(errors, body, resource))));
         }
         if (!ofPlugins.isEmpty()) {
-var stored = plugins.alter(request, ofPlugins.stream().map(body::change).toList(), topics -> store(request, body, body.withTopics(topics)));
-ofPlugins.forEach(resource -> outcomes.put(resource, stored.thenApply(errors -> error(errors, body, resource))));
-}
-respond(request, body, outcomes);
+            var stored = plugins.alter(
+                    request,
+                    ofPlugins.stream().map(body::change).toList(),
+                    topics -> store(request, body, body.withTopics(topics)));
+            ofPlugins.forEach(
+                    resource -> outcomes.put(resource, stored.thenApply(errors -> error(errors, body, resource))));
+        }
+        respond(request, body, outcomes);
     }
 
     private <R> void respond(

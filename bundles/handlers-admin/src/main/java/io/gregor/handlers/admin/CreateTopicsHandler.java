@@ -1,9 +1,9 @@
 package io.gregor.handlers.admin;
 
-import io.gregor.handlers.admin.plugin.PluginTopics;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
+import io.gregor.handlers.admin.plugin.PluginTopics;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -17,12 +17,12 @@ import org.osgi.service.component.annotations.Reference;
 @ServesApi(api_key = 19, api_brief = true)
 public final class CreateTopicsHandler implements RequestHandler {
     private final PartitionRoom room;
-private final PluginTopics plugins;
+    private final PluginTopics plugins;
 
     @Activate
     public CreateTopicsHandler(@Reference PartitionRoom room, @Reference PluginTopics plugins) {
         this.room = room;
-this.plugins = plugins;
+        this.plugins = plugins;
     }
 
     @Override
@@ -30,6 +30,7 @@ this.plugins = plugins;
         room.forwardIfItFits(
                 request,
                 partitions ->
-                        partitions.of(request.body(CreateTopicsRequest.class).data()), forwarding -> plugins.create(request, forwarding));
+                        partitions.of(request.body(CreateTopicsRequest.class).data()),
+                forwarding -> plugins.create(request, forwarding));
     }
 }

@@ -6,6 +6,7 @@ import io.gregor.api.ServesApi;
 import io.gregor.handlers.admin.internal.ConfigDescription;
 import io.gregor.handlers.admin.internal.DescribeConfigsResponder;
 import io.gregor.handlers.admin.internal.DescribedNode;
+import io.gregor.handlers.admin.plugin.TopicDefinitions;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
@@ -30,11 +31,14 @@ public final class DescribeConfigsHandler implements RequestHandler {
             @Reference LiveConfig live,
             @Reference LogLevels levels,
             @Reference LiveKeys keys,
+            @Reference TopicDefinitions topics,
             @Reference(target = "(role=broker)") Authorization authorization,
             @Reference(target = "(role=broker)") ServedMetadata metadata) {
         responder = new DescribeConfigsResponder(
                 authorization,
-                new ConfigDescription(new DescribedNode(config, live, levels, keys::contain), metadata::cache));
+                new ConfigDescription(
+                        new DescribedNode(config, live, levels, keys::contain, keys::ofPlugins, topics::keys),
+                        metadata::cache));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gregor.handlers.admin;
 
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.shared.secrets.PluginKeys;
 import java.util.List;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -17,5 +18,10 @@ public final class LiveKeys {
     /** Whether a change of a key takes effect on this node now. */
     boolean contain(String key) {
         return parts.stream().anyMatch(part -> part.owns(key));
+    }
+
+    /** The keys of this node that plugins define. */
+    PluginKeys ofPlugins() {
+        return PluginKeys.of(parts);
     }
 }

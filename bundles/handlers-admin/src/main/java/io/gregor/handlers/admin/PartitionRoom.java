@@ -1,6 +1,5 @@
 package io.gregor.handlers.admin;
 
-import java.util.function.Consumer;
 import io.gregor.api.Request;
 import io.gregor.handlers.admin.internal.NewPartitions;
 import io.gregor.internal.broker.Forwarding;
@@ -9,6 +8,7 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.storage.Logs;
 import io.gregor.shared.room.LogRoom;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.osgi.service.component.annotations.Activate;
@@ -39,10 +39,10 @@ public final class PartitionRoom {
     }
 
     void forwardIfItFits(Request request, UnaryOperator<NewPartitions> count) {
-forwardIfItFits(request, count, to -> to.forward(request));
-}
+        forwardIfItFits(request, count, to -> to.forward(request));
+    }
 
-void forwardIfItFits(Request request, UnaryOperator<NewPartitions> count, Consumer<Forwarding> forward) {
+    void forwardIfItFits(Request request, UnaryOperator<NewPartitions> count, Consumer<Forwarding> forward) {
         try {
             count.apply(new NewPartitions(brokerId, metadata.image(), authorization, request.context()))
                     .requireRoom(() -> LogRoom.beside(logs.manager()));

@@ -1,22 +1,22 @@
 package io.gregor.handlers.admin;
 
-import io.gregor.handlers.admin.plugin.PluginTopics;
-import io.gregor.handlers.admin.plugin.TopicDefinitions;
-import io.gregor.internal.metadata.ServedMetadata;
-import io.gregor.testing.Fake;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.gregor.handlers.admin.plugin.PluginTopics;
+import io.gregor.handlers.admin.plugin.TopicDefinitions;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.testing.Fake;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeLiveConfig;
 import io.gregor.testing.FakeLogLevels;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.FakeRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -184,7 +184,14 @@ class ConfigAlterationTest {
     }
 
     private ConfigAlteration alteration(FakeController to) {
-        return new ConfigAlteration(config, new FakeAuthorization(), to, live, levels, new PluginTopics(new TopicDefinitions(), Fake.of(ServedMetadata.class, Map.of()), new FakeAuthorization()));
+        return new ConfigAlteration(
+                config,
+                new FakeAuthorization(),
+                to,
+                live,
+                levels,
+                new PluginTopics(
+                        new TopicDefinitions(), Fake.of(ServedMetadata.class, Map.of()), new FakeAuthorization()));
     }
 
     private AbstractResponse response(AbstractRequest body) {

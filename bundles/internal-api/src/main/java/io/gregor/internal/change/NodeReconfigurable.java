@@ -1,7 +1,9 @@
 package io.gregor.internal.change;
 
 import io.gregor.internal.node.NodeConfig;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * A part of the node whose settings can change at run time, like Kafka's {@code BrokerReconfigurable}. Any bundle may
@@ -17,6 +19,11 @@ public interface NodeReconfigurable {
      * {@code listener.name.<listener>.}. Any thread, because DescribeConfigs calls it too.
      */
     boolean owns(String key);
+
+    /** The keys that a plugin defines, with their types, defaults and help. Any thread. */
+    default Map<String, ConfigDef.ConfigKey> definedKeys() {
+        return Map.of();
+    }
 
     /**
      * Whether this key, which the part {@link #owns}, names a file such as a key store or keytab. As in Kafka, setting

@@ -2,7 +2,6 @@ package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.output.Table;
 import java.util.Collections;
 import java.util.Map;
@@ -124,8 +123,8 @@ public final class ConfigEdit {
         return shown(key, fallsBack ? current.without(key).orElse(null) : value);
     }
 
-    private static String shown(String key, @Nullable String value) {
-        return value == null ? NONE : SecretKeys.shown(key, value);
+    private String shown(String key, @Nullable String value) {
+        return value == null ? NONE : current.plugins().shown(key, value);
     }
 
     private String stored(@Nullable String value) {

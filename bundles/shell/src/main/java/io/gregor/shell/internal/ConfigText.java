@@ -1,10 +1,10 @@
 package io.gregor.shell.internal;
 
-import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import io.gregor.shell.internal.output.Table;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +85,9 @@ public record ConfigText(
                 .add("at start", "atStart", shown(key, current.fixedValue(key)))
                 .with("notApplied", note(key))
                 .with("about", Cell.orNone(about));
+        current.plugins()
+                .type(key)
+                .ifPresent(type -> details.line("type", type.name().toLowerCase(Locale.ROOT)));
         if (notApplied.containsKey(key)) {
             details.line("not applied", note(key).text());
         }
@@ -92,8 +95,8 @@ public record ConfigText(
     }
 
     private Cell shown(String key, Optional<String> value) {
-        boolean isRevealed = isRequested.test(key) && !SecretKeys.isPassword(key);
-        return Cell.of(value.map(text -> isRevealed ? text : SecretKeys.shown(key, text))
+        boolean isRevealed = isRequested.test(key) && !current.plugins().isPassword(key);
+        return Cell.of(value.map(text -> isRevealed ? text : current.plugins().shown(key, text))
                 .orElse(null));
     }
 }

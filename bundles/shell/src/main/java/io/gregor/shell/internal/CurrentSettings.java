@@ -3,6 +3,7 @@ package io.gregor.shell.internal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.shared.secrets.SecretKeys;
 import java.util.Map;
 import java.util.Optional;
@@ -20,14 +21,19 @@ import org.jspecify.annotations.Nullable;
  * @param fixed the values of the file and the overrides
  * @param ofNode the dynamic values of this node
  * @param ofCluster the dynamic defaults of all nodes
+ * @param plugins the keys that plugins define
  */
 public record CurrentSettings(
-        NodeConfig now, NodeConfig fixed, Map<String, String> ofNode, Map<String, String> ofCluster) {
+        NodeConfig now,
+        NodeConfig fixed,
+        Map<String, String> ofNode,
+        Map<String, String> ofCluster,
+        PluginKeys plugins) {
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.(.+)");
 
     /** Takes a snapshot. */
-    public static CurrentSettings of(LiveConfig live, NodeConfig fixed) {
-        return new CurrentSettings(live.current(), fixed, live.stored(Scope.NODE), live.stored(Scope.CLUSTER));
+    public static CurrentSettings of(LiveConfig live, NodeConfig fixed, PluginKeys plugins) {
+        return new CurrentSettings(live.current(), fixed, live.stored(Scope.NODE), live.stored(Scope.CLUSTER), plugins);
     }
 
     /** The dynamic values of a scope. */
@@ -39,6 +45,7 @@ public record CurrentSettings(
     SortedSet<String> keys() {
         SortedSet<String> keys = setKeys();
         keys.addAll(now.values().values().keySet());
+        keys.addAll(plugins.byName().keySet());
         return keys;
     }
 
@@ -83,11 +90,13 @@ public record CurrentSettings(
     /** Returns the key's documentation, or an empty string for an unknown key. */
     String documentation(String key) {
         String known = ofListener(key).orElse(key);
-        return now.values().typeOf(known) == null ? "" : now.values().documentationOf(known);
+        return now.values().typeOf(known) == null
+                ? plugins.documentation(key).orElse("")
+                : now.values().documentationOf(known);
     }
 
     /** Hides a value from a config provider. The variable that it replaced is not available here. */
-    private static Optional<String> text(NodeConfig config, String key) {
+    private Optional<String> text(NodeConfig config, String key) {
         if (config.isProvided(key)) {
             return Optional.of(SecretKeys.HIDDEN);
         }
@@ -97,7 +106,8 @@ public record CurrentSettings(
         }
         @Nullable Object value = config.values().values().get(key);
         return Optional.ofNullable(
-                ConfigDef.convertToString(value, config.values().typeOf(key)));
+                        ConfigDef.convertToString(value, config.values().typeOf(key)))
+                .or(() -> plugins.defaultValue(key));
     }
 
     private static Optional<String> ofListener(String key) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.HashMap;
 import java.util.Map;
@@ -93,7 +94,8 @@ class ConfigEditTest {
         Map<String, String> now = new HashMap<>(ofCluster);
         now.putAll(ofNode);
         return new ConfigEdit(
-                new CurrentSettings(FakeNodeConfig.of(now), FakeNodeConfig.of(Map.of()), ofNode, ofCluster),
+                new CurrentSettings(
+                        FakeNodeConfig.of(now), FakeNodeConfig.of(Map.of()), ofNode, ofCluster, PluginKeys.NONE),
                 Scope.NODE);
     }
 }

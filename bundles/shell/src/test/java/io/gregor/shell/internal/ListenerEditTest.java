@@ -3,6 +3,7 @@ package io.gregor.shell.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.HashMap;
 import java.util.Map;
@@ -231,7 +232,9 @@ class ListenerEditTest {
         Map<String, String> all = new HashMap<>(file);
         all.putAll(dynamic);
         return new ListenerEdit(
-                new CurrentSettings(FakeNodeConfig.of(all), FakeNodeConfig.of(file), dynamic, Map.of()), name);
+                new CurrentSettings(
+                        FakeNodeConfig.of(all), FakeNodeConfig.of(file), dynamic, Map.of(), PluginKeys.NONE),
+                name);
     }
 
     private void store(ConfigEdit edit) {

@@ -3,6 +3,7 @@ package io.gregor.handlers.admin.internal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.secrets.PluginKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.apache.kafka.server.config.DynamicBrokerConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the source of a broker setting. The order is: stored for this broker, stored for all brokers,
@@ -33,8 +35,10 @@ final class BrokerSettings {
     private final Map<String, String> storedForAll;
     private final Map<String, String> notApplied;
     private final Predicate<String> isProvided;
+    private final PluginKeys pluginKeys;
 
-    BrokerSettings(NodeConfig start, LiveConfig live) {
+    BrokerSettings(NodeConfig start, LiveConfig live, PluginKeys pluginKeys) {
+        this.pluginKeys = pluginKeys;
         values = live.current().values();
         configured = texts(start.values());
         effective = texts(values);
@@ -54,6 +58,16 @@ final class BrokerSettings {
 
     private static Map<String, String> texts(AbstractKafkaConfig config) {
         return ConfigDef.convertToStringMapWithPasswordValues(config.originals());
+    }
+
+    PluginKeys pluginKeys() {
+        return pluginKeys;
+    }
+
+    /** The value in effect of a key that a plugin defines. */
+    @Nullable
+    String ofPlugin(String name) {
+        return effective.getOrDefault(name, pluginKeys.defaultValue(name).orElse(null));
     }
 
     /** The configuration in effect on this node. */
@@ -102,6 +116,10 @@ final class BrokerSettings {
         collect(names, inEffect(storedForAll), ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG, isSensitive, synonyms);
         collect(names, configured, ConfigSource.STATIC_BROKER_CONFIG, isSensitive, synonyms);
         collect(names, DEFAULTS, ConfigSource.DEFAULT_CONFIG, isSensitive, synonyms);
+        pluginKeys
+                .defaultValue(name)
+                .ifPresent(value ->
+                        collect(names, Map.of(name, value), ConfigSource.DEFAULT_CONFIG, isSensitive, synonyms));
         return synonyms.stream()
                 .dropWhile(synonym -> !synonym.name().equals(name))
                 .toList();

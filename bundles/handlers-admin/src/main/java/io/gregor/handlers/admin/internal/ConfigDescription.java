@@ -1,9 +1,15 @@
 package io.gregor.handlers.admin.internal;
 
+import io.gregor.shared.secrets.PluginKeys;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
@@ -14,6 +20,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.ConfigHelperUtils;
@@ -43,7 +50,10 @@ public final class ConfigDescription {
     public DescribeConfigsResult describe(
             DescribeConfigsResource resource, boolean includeSynonyms, boolean includeDocumentation) {
         try {
-            BrokerSettings settings = new BrokerSettings(node.live().reloaded().orElse(node.start()), node.live());
+            BrokerSettings settings = new BrokerSettings(
+                    node.live().reloaded().orElse(node.start()),
+                    node.live(),
+                    node.nodeKeys().get());
             return describe(resource, new ConfigEntries(settings, node.isLive(), includeSynonyms, includeDocumentation))
                     .setResourceName(resource.resourceName())
                     .setResourceType(resource.resourceType());
@@ -82,8 +92,27 @@ public final class ConfigDescription {
         }
         Properties overrides = metadata.get().topicConfig(topic);
         LogConfig log = LogConfig.fromProps(node.live().current().topicDefaults(), overrides);
-        return ConfigHelperUtils.createResponseConfig(
-                resource, log, log.overriddenConfigs, (name, value) -> entries.topic(log, overrides, name, value));
+        List<DescribeConfigsResourceResult> configs = new ArrayList<>(ConfigHelperUtils.createResponseConfig(
+                        resource,
+                        log,
+                        log.overriddenConfigs,
+                        (name, value) -> entries.topic(log, overrides, name, value))
+                .configs());
+        PluginKeys keys = node.topicKeys().get();
+        MetadataCache cache = metadata.get();
+        Map<String, String> stored =
+                PluginTopicConfigs.of(cache.getTopicId(topic), holder -> Utils.propsToStringMap(cache.config(holder)));
+        Set<String> names = new TreeSet<>(keys.byName().keySet());
+        names.addAll(stored.keySet());
+        requested(resource, names).forEach(name -> configs.add(entries.ofPlugin(keys, name, stored.get(name))));
+        return new DescribeConfigsResult().setConfigs(configs);
+    }
+
+    private static Stream<String> requested(DescribeConfigsResource resource, Set<String> names) {
+        List<String> keys = resource.configurationKeys();
+        return keys == null || keys.isEmpty()
+                ? names.stream()
+                : keys.stream().filter(names::contains).distinct();
     }
 
     private DescribeConfigsResult broker(DescribeConfigsResource resource, ConfigEntries entries) {
@@ -102,6 +131,11 @@ public final class ConfigDescription {
         configs.addAll(ConfigHelperUtils.createResponseConfig(
                         resource, entries.settings().storedUnderUnknownKeys(), entries::broker)
                 .configs());
+        PluginKeys keys = entries.settings().pluginKeys();
+        configs.removeIf(entry -> keys.byName().containsKey(entry.name()));
+        requested(resource, keys.byName().keySet())
+                .forEach(name ->
+                        configs.add(entries.broker(name, entries.settings().ofPlugin(name))));
         return new DescribeConfigsResult().setConfigs(configs);
     }
 

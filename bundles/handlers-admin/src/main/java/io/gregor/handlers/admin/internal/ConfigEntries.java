@@ -1,5 +1,6 @@
 package io.gregor.handlers.admin.internal;
 
+import io.gregor.shared.secrets.PluginKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,22 @@ final class ConfigEntries {
         return entry(setting, log, overridden(setting, overrides, ConfigSource.TOPIC_CONFIG, inherited));
     }
 
+    /** Describes a plugin's key of a topic. Without its plugin, it has no type and so is sensitive. */
+    DescribeConfigsResourceResult ofPlugin(PluginKeys keys, String name, @Nullable String stored) {
+        Optional<String> byDefault = keys.defaultValue(name);
+        Setting setting = Setting.of(name, stored == null ? byDefault.orElse(null) : stored, keys.type(name));
+        List<DescribeConfigsSynonym> synonyms = new ArrayList<>();
+        if (stored != null) {
+            synonyms.add(synonym(setting, ConfigSource.TOPIC_CONFIG));
+        }
+        byDefault.ifPresent(
+                value -> synonyms.add(synonym(Setting.of(name, value, setting.type), ConfigSource.DEFAULT_CONFIG)));
+        String help = setting.type.isEmpty()
+                ? "No plugin of this node defines this key."
+                : keys.documentation(name).orElse(null);
+        return entry(setting, brokerSettings.values(), synonyms).setDocumentation(withDocumentation ? help : null);
+    }
+
     /** Describes a setting of this broker. The documentation notes a stored value that was not applied. */
     DescribeConfigsResourceResult broker(String name, @Nullable Object value) {
         Setting setting = brokerSetting(name, value);
@@ -80,7 +97,9 @@ final class ConfigEntries {
         return Setting.of(
                 name,
                 value,
-                AbstractKafkaConfig.configType(name).or(() -> ownType(name)),
+                AbstractKafkaConfig.configType(name)
+                        .or(() -> ownType(name))
+                        .or(() -> brokerSettings.pluginKeys().type(name)),
                 brokerSettings.isProvided(name));
     }
 
@@ -95,6 +114,11 @@ final class ConfigEntries {
                 DynamicBrokerConfig.ALL_DYNAMIC_CONFIGS.contains(setting.name) || isLive.test(setting.name);
         DescribeConfigsResourceResult entry =
                 entry(setting, brokerSettings.values(), synonyms).setReadOnly(!isChangeable);
+        brokerSettings
+                .pluginKeys()
+                .documentation(setting.name)
+                .filter(text -> withDocumentation)
+                .ifPresent(entry::setDocumentation);
         Optional<String> reason = withDocumentation ? brokerSettings.notApplied(setting.name) : Optional.empty();
         reason.ifPresent(text -> entry.setDocumentation(
                 entry.documentation() == null

@@ -1,8 +1,8 @@
 package io.gregor.handlers.admin.internal;
 
 import io.gregor.shared.admin.SettingChange;
-import java.util.List;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -39,8 +39,8 @@ public interface ConfigsRequest<R> {
     /** Returns a copy of the request that contains only the given resources. */
     AbstractRequest with(Collection<R> resources);
 
-/** Returns a request of the same kind with these settings, by topic. */
-AbstractRequest withTopics(Map<String, List<SettingChange>> topics);
+    /** Returns a request of the same kind with these settings, by topic. */
+    AbstractRequest withTopics(Map<String, List<SettingChange>> topics);
 
     /** Extracts the result of each resource from the controller's response. */
     Map<ConfigKey, ApiError> errors(AbstractResponse response);

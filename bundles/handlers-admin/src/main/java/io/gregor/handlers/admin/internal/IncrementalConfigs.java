@@ -1,14 +1,14 @@
 package io.gregor.handlers.admin.internal;
 
-import java.util.ArrayList;
-import org.apache.kafka.common.config.ConfigResource;
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
@@ -67,17 +67,23 @@ public record IncrementalConfigs(IncrementalAlterConfigsRequestData data, short 
 
     @Override
     public AbstractRequest withTopics(Map<String, List<SettingChange>> topics) {
-List<AlterConfigsResource> resources = new ArrayList<>();
-topics.forEach((topic, settings) -> {
-AlterConfigsResource resource = new AlterConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName(topic);
-settings.forEach(one -> resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName(one.key()).setConfigOperation(one.operation()).setValue(one.value())));
-resources.add(resource);
-});
-return with(resources);
-}
+        List<AlterConfigsResource> resources = new ArrayList<>();
+        topics.forEach((topic, settings) -> {
+            AlterConfigsResource resource = new AlterConfigsResource()
+                    .setResourceType(ConfigResource.Type.TOPIC.id())
+                    .setResourceName(topic);
+            settings.forEach(one -> resource.configs()
+                    .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                            .setName(one.key())
+                            .setConfigOperation(one.operation())
+                            .setValue(one.value())));
+            resources.add(resource);
+        });
+        return with(resources);
+    }
 
-@Override
-public Map<ConfigKey, ApiError> errors(AbstractResponse response) {
+    @Override
+    public Map<ConfigKey, ApiError> errors(AbstractResponse response) {
         Map<ConfigKey, ApiError> errors = new HashMap<>();
         for (AlterConfigsResourceResponse one :
                 ((IncrementalAlterConfigsResponse) response).data().responses()) {

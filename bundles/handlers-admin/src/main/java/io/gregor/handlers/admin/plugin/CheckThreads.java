@@ -8,6 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+
 /**
  * Runs the plugins' checks away from the handler threads, so that they may block. It has threads only while checks come.
  * Shared: any thread.
@@ -19,7 +20,12 @@ final class CheckThreads implements AutoCloseable {
 
     private final long limitMs;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING), EngineThread.daemons("topic-settings-check-"));
+            THREADS,
+            THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MAX_WAITING),
+            EngineThread.daemons("topic-settings-check-"));
 
     CheckThreads(long limitMs) {
         this.limitMs = limitMs;

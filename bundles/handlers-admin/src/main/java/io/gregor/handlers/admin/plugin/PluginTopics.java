@@ -1,8 +1,12 @@
 package io.gregor.handlers.admin.plugin;
 
+import static java.util.Objects.requireNonNull;
+
 import io.gregor.api.Request;
+import io.gregor.handlers.admin.internal.ConfigKey;
 import io.gregor.handlers.admin.internal.Refusal;
 import io.gregor.handlers.admin.internal.ResourceChange;
+import io.gregor.handlers.admin.plugin.TopicCheck.Kind;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
@@ -42,9 +46,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
-import static java.util.Objects.requireNonNull;
-import io.gregor.handlers.admin.plugin.TopicCheck.Kind;
-import io.gregor.handlers.admin.internal.ConfigKey;
+
 /**
  * Authorizes the requests that set plugins' keys on topics, has the plugins check them, and forwards what passes.
  * Shared: any thread.
@@ -53,8 +55,10 @@ import io.gregor.handlers.admin.internal.ConfigKey;
 public final class PluginTopics {
     private static final long CHECK_LIMIT_MS = 10_000;
     private static final int ATTEMPTS = 10;
-    private static final ApiError LATE = new ApiError(Errors.REQUEST_TIMED_OUT,
-            "the plugins are busy, or did not check the settings within limitMs=" + CHECK_LIMIT_MS + "; nothing is stored");
+    private static final ApiError LATE = new ApiError(
+            Errors.REQUEST_TIMED_OUT,
+            "the plugins are busy, or did not check the settings within limitMs=" + CHECK_LIMIT_MS
+                    + "; nothing is stored");
 
     /** By topic: the settings to forward, or else the refusal. */
     private record Checked(Map<String, List<SettingChange>> passed, Map<String, ApiError> refused) {}
@@ -84,7 +88,8 @@ public final class PluginTopics {
 
     /** Whether a change has to go through {@link #alter}. */
     public static boolean isNeeded(ResourceChange change) {
-        return change.type() == ConfigResource.Type.TOPIC && change.settings().stream().anyMatch(one -> PluginTopicChanges.isOwn(one.key()));
+        return change.type() == ConfigResource.Type.TOPIC
+                && change.settings().stream().anyMatch(one -> PluginTopicChanges.isOwn(one.key()));
     }
 
     /**
@@ -109,7 +114,9 @@ public final class PluginTopics {
         CompletableFuture<Map<String, List<SettingChange>>> open = CompletableFuture.completedFuture(allowed);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             open = open.thenCompose(topics -> check(topics, kind)).thenCompose(checked -> {
-                checked.refused().forEach((topic, error) -> errors.put(new ConfigKey(ConfigResource.Type.TOPIC.id(), topic), error));
+                checked.refused()
+                        .forEach((topic, error) ->
+                                errors.put(new ConfigKey(ConfigResource.Type.TOPIC.id(), topic), error));
                 if (checked.passed().isEmpty()) {
                     return CompletableFuture.completedFuture(Map.of());
                 }
@@ -122,7 +129,8 @@ public final class PluginTopics {
         return open.thenApply(givenUp -> errors);
     }
 
-    private static Map<String, List<SettingChange>> stale(Map<String, List<SettingChange>> topics, Map<ConfigKey, ApiError> errors) {
+    private static Map<String, List<SettingChange>> stale(
+            Map<String, List<SettingChange>> topics, Map<ConfigKey, ApiError> errors) {
         return errors.entrySet().stream()
                 .filter(one -> one.getValue().is(PluginTopicChanges.STALE))
                 .map(one -> one.getKey().name())
@@ -141,14 +149,19 @@ public final class PluginTopics {
         }
         boolean mayCreateAll = authorization.isAllowed(
                 request.context(), AclOperation.CREATE, ResourceType.CLUSTER, Resource.CLUSTER_NAME, false, false);
-        Map<String, Long> counts = data.topics().stream().collect(Collectors.groupingBy(CreatableTopic::name, Collectors.counting()));
+        Map<String, Long> counts =
+                data.topics().stream().collect(Collectors.groupingBy(CreatableTopic::name, Collectors.counting()));
         Map<String, ApiError> refused = new HashMap<>();
         Map<String, List<SettingChange>> allowed = new HashMap<>();
         for (CreatableTopic topic : topics) {
             if (counts.getOrDefault(topic.name(), 0L) > 1) {
                 refused.put(topic.name(), new ApiError(Errors.INVALID_REQUEST, "Duplicate topic name."));
             } else if (mayCreateAll || may(request, AclOperation.CREATE, topic.name())) {
-                allowed.put(topic.name(), topic.configs().stream().map(config -> SettingChange.set(config.name(), config.value())).toList());
+                allowed.put(
+                        topic.name(),
+                        topic.configs().stream()
+                                .map(config -> SettingChange.set(config.name(), config.value()))
+                                .toList());
             } else {
                 refused.put(topic.name(), new ApiError(Errors.TOPIC_AUTHORIZATION_FAILED, "Authorization failed."));
             }
@@ -173,17 +186,25 @@ public final class PluginTopics {
         checked.passed().forEach((topic, settings) -> {
             var configs = data.topics().find(topic).configs();
             configs.clear();
-            settings.forEach(one -> configs.add(new CreatableTopicConfig().setName(one.key()).setValue(one.value())));
+            settings.forEach(one ->
+                    configs.add(new CreatableTopicConfig().setName(one.key()).setValue(one.value())));
         });
         Consumer<AbstractResponse> respond = response -> {
-            checked.refused().forEach((topic, error) -> ((CreateTopicsResponse) response).data().topics()
-                    .add(new CreatableTopicResult().setName(topic).setErrorCode(error.error().code()).setErrorMessage(error.message())));
+            checked.refused().forEach((topic, error) -> ((CreateTopicsResponse) response)
+                    .data()
+                    .topics()
+                    .add(new CreatableTopicResult()
+                            .setName(topic)
+                            .setErrorCode(error.error().code())
+                            .setErrorMessage(error.message())));
             request.respond(response);
         };
         if (data.topics().isEmpty()) {
             respond.accept(new CreateTopicsResponse(new CreateTopicsResponseData()));
         } else {
-            forwarding.forward(request, new CreateTopicsRequest(data, request.apiVersion()),
+            forwarding.forward(
+                    request,
+                    new CreateTopicsRequest(data, request.apiVersion()),
                     response -> request.later(() -> response.ifPresentOrElse(respond, request::closeConnection)));
         }
     }
@@ -194,26 +215,37 @@ public final class PluginTopics {
     }
 
     private CompletableFuture<Checked> check(Map<String, List<SettingChange>> topics, Kind kind) {
-        Checked late = new Checked(Map.of(), topics.keySet().stream().collect(Collectors.toMap(topic -> topic, topic -> LATE)));
+        Checked late = new Checked(
+                Map.of(), topics.keySet().stream().collect(Collectors.toMap(topic -> topic, topic -> LATE)));
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(late);
         }
         // Deleting must work while the checks of a removed plugin hang in all threads.
         Map<String, TopicDefinitions.Owner> owners = definitions.byPrefix();
-        boolean isOwned = topics.values().stream().flatMap(List::stream).anyMatch(one -> owners.containsKey(PluginTopicConfigs.prefix(one.key())));
+        boolean isOwned = topics.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(one -> owners.containsKey(PluginTopicConfigs.prefix(one.key())));
         long deadlineMs = Time.SYSTEM.hiResClockMs() + CHECK_LIMIT_MS;
         return isOwned
                 ? threads.run(() -> checkNow(topics, kind, definitions::byPrefix, deadlineMs), late)
                 : CompletableFuture.completedFuture(checkNow(topics, kind, Map::of, deadlineMs));
     }
 
-    private Checked checkNow(Map<String, List<SettingChange>> topics, Kind kind, Supplier<Map<String, TopicDefinitions.Owner>> owners, long deadlineMs) {
+    private Checked checkNow(
+            Map<String, List<SettingChange>> topics,
+            Kind kind,
+            Supplier<Map<String, TopicDefinitions.Owner>> owners,
+            long deadlineMs) {
         RaftManager<ApiMessageAndVersion> quorum = raft;
-        int controllerId = quorum == null ? -1 : quorum.client().leaderAndEpoch().leaderId().orElse(-1);
+        int controllerId = quorum == null
+                ? -1
+                : quorum.client().leaderAndEpoch().leaderId().orElse(-1);
         Checked checked = new Checked(new HashMap<>(), new HashMap<>());
         topics.forEach((topic, settings) -> {
             TopicCheck check = new TopicCheck(owners.get(), metadata.image(), controllerId, topic, kind);
-            ApiError error = Time.SYSTEM.hiResClockMs() >= deadlineMs ? LATE : Refusal.of(() -> checked.passed().put(topic, check.run(settings)));
+            ApiError error = Time.SYSTEM.hiResClockMs() >= deadlineMs
+                    ? LATE
+                    : Refusal.of(() -> checked.passed().put(topic, check.run(settings)));
             if (error.isFailure()) {
                 checked.refused().put(topic, error);
             }

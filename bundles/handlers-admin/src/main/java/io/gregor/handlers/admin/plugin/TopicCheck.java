@@ -1,5 +1,6 @@
 package io.gregor.handlers.admin.plugin;
 
+import io.gregor.handlers.admin.plugin.TopicDefinitions.Owner;
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
 import io.gregor.shared.metadata.GregorNodes;
@@ -26,7 +27,7 @@ import org.apache.kafka.metadata.ControllerRegistration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.gregor.handlers.admin.plugin.TopicDefinitions.Owner;
+
 /**
  * Has the plugins check a change of one topic. Immutable.
  *
@@ -35,10 +36,14 @@ import io.gregor.handlers.admin.plugin.TopicDefinitions.Owner;
  */
 record TopicCheck(Map<String, Owner> owners, MetadataImage image, int controllerId, String topic, Kind kind) {
     private static final Logger LOGGER = LoggerFactory.getLogger(TopicCheck.class);
-private static final int END_LENGTH = 1_000;
+    private static final int END_LENGTH = 1_000;
 
     /** CreateTopics, IncrementalAlterConfigs and AlterConfigs. */
-    enum Kind { CREATE, CHANGE, REPLACE }
+    enum Kind {
+        CREATE,
+        CHANGE,
+        REPLACE
+    }
 
     /**
      * Returns the settings to forward in place of the client's. It runs plugins' code, which may block.
@@ -56,7 +61,9 @@ private static final int END_LENGTH = 1_000;
                 isForced = !setting.isDelete() && Boolean.parseBoolean(setting.value());
             } else if (PluginTopicChanges.isOwn(setting.key())) {
                 PluginTopicChanges.requireKey(setting.key());
-                values.put(setting.key(), setting.isDelete() ? null : ProposedValues.value(setting, stored, definition(setting.key())));
+                values.put(
+                        setting.key(),
+                        setting.isDelete() ? null : ProposedValues.value(setting, stored, definition(setting.key())));
             } else {
                 forwarded.add(setting);
             }
@@ -66,15 +73,18 @@ private static final int END_LENGTH = 1_000;
         }
         requireController();
         Map<String, String> after = PluginTopicChanges.after(stored, values, kind == Kind.REPLACE);
-        if (!PluginTopicConfigs.filterNames(stored.keySet()).containsAll(PluginTopicConfigs.filterNames(after.keySet()))) {
+        if (!PluginTopicConfigs.filterNames(stored.keySet())
+                .containsAll(PluginTopicConfigs.filterNames(after.keySet()))) {
             requireGuardable(isForced);
         }
         values.keySet().stream()
                 .flatMap(key -> Stream.ofNullable(owners.get(PluginTopicConfigs.prefix(key))))
                 .distinct()
                 .forEach(owner -> ask(owner, after));
-        values.forEach((key, value) -> forwarded.add(new SettingChange(key, (value == null ? OpType.DELETE : OpType.SET).id(), value)));
-        forwarded.add(SettingChange.set(PluginTopicChanges.CHECKED, kind == Kind.CREATE ? null : PluginTopicChanges.digest(stored)));
+        values.forEach((key, value) ->
+                forwarded.add(new SettingChange(key, (value == null ? OpType.DELETE : OpType.SET).id(), value)));
+        forwarded.add(SettingChange.set(
+                PluginTopicChanges.CHECKED, kind == Kind.CREATE ? null : PluginTopicChanges.digest(stored)));
         return forwarded;
     }
 
@@ -95,8 +105,9 @@ private static final int END_LENGTH = 1_000;
     private void requireController() {
         ControllerRegistration active = image.cluster().controllers().get(controllerId);
         if (active != null && !GregorNodes.knowsTopicSettings(active.supportedFeatures())) {
-            throw new InvalidConfigurationException("the active controller=" + controllerId
-                    + " runs Kafka or an older Gregor, which keeps the settings of plugins but cannot change them: update it first");
+            throw new InvalidConfigurationException(
+                    "the active controller=" + controllerId
+                            + " runs Kafka or an older Gregor, which keeps the settings of plugins but cannot change them: update it first");
         }
     }
 
@@ -106,8 +117,9 @@ private static final int END_LENGTH = 1_000;
         }
         List<Integer> brokers = GregorNodes.brokersWithoutGuards(image.cluster());
         if (!isForced && !brokers.isEmpty()) {
-            throw new InvalidConfigurationException("brokers=" + brokers + " run Kafka or an older Gregor, and would serve topic="
-                    + topic + " without its filter: update or unregister them, or add " + PluginTopicChanges.FORCE + "=true");
+            throw new InvalidConfigurationException("brokers=" + brokers
+                    + " run Kafka or an older Gregor, and would serve topic=" + topic
+                    + " without its filter: update or unregister them, or add " + PluginTopicChanges.FORCE + "=true");
         }
     }
 
@@ -131,8 +143,13 @@ private static final int END_LENGTH = 1_000;
         } catch (ConfigException | ApiException refusal) {
             throw new InvalidConfigurationException(shown(secrets, String.valueOf(refusal.getMessage())));
         } catch (Exception | Error fault) {
-            LOGGER.warn("a plugin failed to check settings: topic={} prefixes={}", topic, owner.prefixes(), secrets.hiddenIn(fault));
-            throw new InvalidConfigurationException("the plugin failed to check keys=" + own.keySet() + ": the broker's log has the cause");
+            LOGGER.warn(
+                    "a plugin failed to check settings: topic={} prefixes={}",
+                    topic,
+                    owner.prefixes(),
+                    secrets.hiddenIn(fault));
+            throw new InvalidConfigurationException(
+                    "the plugin failed to check keys=" + own.keySet() + ": the broker's log has the cause");
         } finally {
             owner.checks().decrementAndGet();
         }
@@ -141,6 +158,8 @@ private static final int END_LENGTH = 1_000;
     /** A message that quotes a long value must still fit into a response. Its reason usually comes last. */
     private static String shown(SecretValues secrets, String message) {
         String line = Printable.of(secrets.hiddenIn(message));
-        return line.length() <= 2 * END_LENGTH ? line : line.substring(0, END_LENGTH) + "..." + line.substring(line.length() - END_LENGTH);
+        return line.length() <= 2 * END_LENGTH
+                ? line
+                : line.substring(0, END_LENGTH) + "..." + line.substring(line.length() - END_LENGTH);
     }
 }

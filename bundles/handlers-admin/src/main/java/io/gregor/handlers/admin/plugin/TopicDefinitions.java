@@ -3,6 +3,7 @@ package io.gregor.handlers.admin.plugin;
 import io.gregor.api.TopicSettings;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Finds the {@link TopicSettings} that own a key. The live version of a plugin comes before one on trial, so that what is
  * stored stays valid if the trial fails. Shared: any thread.
@@ -29,7 +31,8 @@ public final class TopicDefinitions implements BundleUse {
     private static final Logger LOGGER = LoggerFactory.getLogger(TopicDefinitions.class);
 
     /** A service with its definition, and the number of its running checks. */
-    record Owner(long bundleId, TopicSettings service, ConfigDef definition, Set<String> prefixes, AtomicInteger checks) {}
+    record Owner(
+            long bundleId, TopicSettings service, ConfigDef definition, Set<String> prefixes, AtomicInteger checks) {}
 
     private final Map<ServiceReference<TopicSettings>, Owner> owners = new ConcurrentHashMap<>();
     private volatile Map<Long, ServingState> states = Map.of();
@@ -39,10 +42,16 @@ public final class TopicDefinitions implements BundleUse {
         try {
             ConfigDef definition = new ConfigDef(service.topicSettings());
             definition.configKeys().values().forEach(PluginTopicChanges::requireDefinable);
-            Set<String> prefixes = definition.names().stream().map(PluginTopicConfigs::prefix).collect(Collectors.toSet());
-            owners.put(reference, new Owner(reference.getBundle().getBundleId(), service, definition, prefixes, new AtomicInteger()));
+            Set<String> prefixes =
+                    definition.names().stream().map(PluginTopicConfigs::prefix).collect(Collectors.toSet());
+            owners.put(
+                    reference,
+                    new Owner(reference.getBundle().getBundleId(), service, definition, prefixes, new AtomicInteger()));
         } catch (RuntimeException | LinkageError fault) {
-            LOGGER.error("a plugin's settings on topics cannot be set: service={}", service.getClass().getName(), fault);
+            LOGGER.error(
+                    "a plugin's settings on topics cannot be set: service={}",
+                    service.getClass().getName(),
+                    fault);
         }
     }
 
@@ -60,24 +69,29 @@ public final class TopicDefinitions implements BundleUse {
         Map<String, Owner> found = new TreeMap<>();
         for (ServingState.Kind kind : List.of(ServingState.Kind.LIVE, ServingState.Kind.TRIAL)) {
             ranked.stream()
-                    .filter(owner -> now.getOrDefault(owner.bundleId(), ServingState.LIVE).kind() == kind)
+                    .filter(owner -> now.getOrDefault(owner.bundleId(), ServingState.LIVE)
+                                    .kind()
+                            == kind)
                     .forEach(owner -> owner.prefixes().forEach(prefix -> found.putIfAbsent(prefix, owner)));
         }
         return found;
     }
 
     /** All keys that the serving plugins define. */
-    public Map<String, ConfigDef.ConfigKey> keys() {
+    public PluginKeys keys() {
         Map<String, ConfigDef.ConfigKey> keys = new TreeMap<>();
         byPrefix().forEach((prefix, owner) -> owner.definition().configKeys().values().stream()
                 .filter(key -> key.name.startsWith(prefix))
                 .forEach(key -> keys.put(key.name, key)));
-        return keys;
+        return new PluginKeys(keys);
     }
 
     @Override
     public long inUse(long bundleId) {
-        return owners.values().stream().filter(owner -> owner.bundleId() == bundleId).mapToLong(owner -> owner.checks().get()).sum();
+        return owners.values().stream()
+                .filter(owner -> owner.bundleId() == bundleId)
+                .mapToLong(owner -> owner.checks().get())
+                .sum();
     }
 
     @Override

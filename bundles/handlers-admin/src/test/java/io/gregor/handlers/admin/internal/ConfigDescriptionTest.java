@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.testing.FakeLiveConfig;
 import io.gregor.testing.FakeLogLevels;
 import io.gregor.testing.FakeNodeConfig;
@@ -39,7 +40,14 @@ class ConfigDescriptionTest {
             "my.plugin.password", "swordfish"));
     private final FakeLiveConfig live = new FakeLiveConfig(start);
     private final ConfigDescription description = new ConfigDescription(
-            new DescribedNode(start, live, new FakeLogLevels(), "listeners"::equals), () -> metadata);
+            new DescribedNode(
+                    start,
+                    live,
+                    new FakeLogLevels(),
+                    "listeners"::equals,
+                    () -> PluginKeys.NONE,
+                    () -> PluginKeys.NONE),
+            () -> metadata);
 
     @BeforeEach
     void fillMetadata() {

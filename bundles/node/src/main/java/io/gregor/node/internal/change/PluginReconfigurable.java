@@ -5,11 +5,13 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.resident.node.SettingsClaim;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.shared.secrets.SecretValues;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,13 +24,12 @@ public final class PluginReconfigurable implements NodeReconfigurable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.PluginPart");
 
     private final String prefix;
-    private final SettingsOwner owner;
-    private volatile Map<String, String> given;
+    private final SettingsClaim claim;
 
-    private PluginReconfigurable(String prefix, SettingsOwner owner, Map<String, String> given) {
-        this.prefix = prefix;
-        this.owner = owner;
-        this.given = given;
+    /** Adapts an owner that has got its first values. */
+    public PluginReconfigurable(SettingsClaim claim) {
+        this.prefix = claim.prefix();
+        this.claim = claim;
     }
 
     /**
@@ -37,16 +38,25 @@ public final class PluginReconfigurable implements NodeReconfigurable {
      * @throws ConfigException if the owner refuses them
      * @throws IllegalArgumentException if plugins may not own keys of this prefix
      */
-    public static PluginReconfigurable begin(String prefix, SettingsOwner owner, NodeConfig now) {
-        KnownKeys.checkPrefix(prefix);
-        Map<String, String> values = values(prefix, now);
-        SecretValues.of(now).run(() -> owner.prepare(values).run());
-        return new PluginReconfigurable(prefix, owner, values);
+    public static PluginReconfigurable begin(SettingsClaim claim, NodeConfig now) {
+        KnownKeys.checkPrefix(claim.prefix());
+        Map<String, String> values = values(claim.prefix(), now);
+        SecretValues.of(now).run(() -> claim.owner().prepare(values).run());
+        claim.given().set(values);
+        return new PluginReconfigurable(claim);
     }
 
     @Override
     public boolean owns(String key) {
-        return key.startsWith(prefix);
+        return claim.definition() == null
+                ? key.startsWith(prefix)
+                : definedKeys().containsKey(key);
+    }
+
+    @Override
+    public Map<String, ConfigDef.ConfigKey> definedKeys() {
+        ConfigDef definition = claim.definition();
+        return definition == null ? Map.of() : definition.configKeys();
     }
 
     @Override
@@ -69,13 +79,13 @@ public final class PluginReconfigurable implements NodeReconfigurable {
 
     private PreparedChange prepared(NodeConfig config) {
         Map<String, String> values = values(prefix, config);
-        if (values.equals(given)) {
+        if (values.equals(claim.given().get())) {
             return PreparedChange.of(() -> {});
         }
-        Runnable change = owner.prepare(values);
+        Runnable change = claim.owner().prepare(values);
         return PreparedChange.of(() -> {
             change.run();
-            given = values;
+            claim.given().set(values);
         });
     }
 

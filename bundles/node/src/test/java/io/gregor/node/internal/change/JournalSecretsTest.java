@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.resident.node.SettingsClaim;
 import io.gregor.node.internal.config.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,10 +66,9 @@ class JournalSecretsTest {
                 new ReconfigurationRig(home, NodeFile.combined(home).with(KEY + "=" + MARK));
 
         assertThatThrownBy(() -> PluginReconfigurable.begin(
-                        "shop.",
-                        values -> {
+                        new SettingsClaim("shop.", null, values -> {
                             throw new ConfigException("no " + values);
-                        },
+                        }),
                         rig.values.current()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("no {shop.api.key=[hidden]}");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.api.NodeSettings.SettingsOwner;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.resident.node.SettingsClaim;
 import io.gregor.node.internal.config.NodeFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class PluginReconfigurableTest {
         ReconfigurationRig rig =
                 new ReconfigurationRig(home, NodeFile.combined(home).with(FIELDS + "=card", "example.other=x"));
 
-        PluginReconfigurable.begin(PREFIX, owner, rig.values.current());
+        PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current());
 
         assertThat(owner.has).containsExactly(Map.of(FIELDS, "card"));
     }
@@ -44,7 +45,8 @@ class PluginReconfigurableTest {
         ReconfigurationRig rig =
                 new ReconfigurationRig(home, NodeFile.combined(home).with(FIELDS + "=bad"));
 
-        assertThatThrownBy(() -> PluginReconfigurable.begin(PREFIX, owner, rig.values.current()))
+        assertThatThrownBy(
+                        () -> PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current()))
                 .isInstanceOf(ConfigException.class);
     }
 
@@ -108,7 +110,8 @@ class PluginReconfigurableTest {
     void missesNoChangeThatComesBeforeItIsKnown() {
         ReconfigurationRig rig = ReconfigurationRig.running(home);
         rig.change(Scope.NODE, FIELDS + "=card");
-        PluginReconfigurable part = PluginReconfigurable.begin(PREFIX, owner, rig.values.current());
+        PluginReconfigurable part =
+                PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current());
 
         rig.change(Scope.NODE, "-" + FIELDS);
         rig.reconfiguration.add(part);
@@ -121,13 +124,15 @@ class PluginReconfigurableTest {
     void ownsNoKeysOfOthers(String prefix) {
         ReconfigurationRig rig = ReconfigurationRig.running(home);
 
-        assertThatThrownBy(() -> PluginReconfigurable.begin(prefix, owner, rig.values.current()))
+        assertThatThrownBy(
+                        () -> PluginReconfigurable.begin(new SettingsClaim(prefix, null, owner), rig.values.current()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("prefix=" + prefix);
     }
 
     private void own(ReconfigurationRig rig) {
-        rig.reconfiguration.add(PluginReconfigurable.begin(PREFIX, owner, rig.values.current()));
+        rig.reconfiguration.add(
+                PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current()));
     }
 
     /** Keeps what it was given, and refuses one value. */

@@ -28,7 +28,8 @@ public record Topics(BrokerCalls calls) {
     private static final int CREATE_TIMEOUT_MS = 20_000;
 
     /** A row for each topic, by name. */
-    public Table list() {
+    public Table list(int brokerId) {
+        Map<String, Map<String, String>> ofPlugins = new TopicConfigs(calls, brokerId).ofPlugins();
         Collection<TopicImage> topics = new TreeMap<>(calls.image().topics().topicsByName()).values();
         List<TopicPartition> all =
                 topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
@@ -54,7 +55,7 @@ public record Topics(BrokerCalls calls) {
                                     .count(),
                             states.stream().filter(one -> !one.hasLeader()).count(),
                             records(partitions(topic), first, end),
-                            config(topic.name()))
+                            config(topic.name(), ofPlugins.getOrDefault(topic.name(), Map.of())))
                     .with("id", topic.id())
                     .with("internal", Topic.isInternal(topic.name()));
         }
@@ -80,9 +81,10 @@ public record Topics(BrokerCalls calls) {
         return Cell.of(sum);
     }
 
-    private Cell config(String topic) {
+    private Cell config(String topic, Map<String, String> ofPlugins) {
         Map<String, String> values = new TreeMap<>(
                 calls.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        values.putAll(ofPlugins);
         String text = values.entrySet().stream().map(String::valueOf).collect(Collectors.joining(" "));
         return new Cell(values.isEmpty() ? "-" : text, values);
     }

@@ -2,6 +2,7 @@ package io.gregor.shell.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.HashMap;
@@ -14,7 +15,8 @@ final class Settings {
     static CurrentSettings stored(Map<String, String> ofNode, Map<String, String> ofCluster) {
         Map<String, String> now = new HashMap<>(ofCluster);
         now.putAll(ofNode);
-        return new CurrentSettings(FakeNodeConfig.of(now), FakeNodeConfig.of(Map.of()), ofNode, ofCluster);
+        return new CurrentSettings(
+                FakeNodeConfig.of(now), FakeNodeConfig.of(Map.of()), ofNode, ofCluster, PluginKeys.NONE);
     }
 
     /** A key without a value is deleted. */

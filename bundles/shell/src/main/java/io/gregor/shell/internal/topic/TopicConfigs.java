@@ -1,0 +1,179 @@
+package io.gregor.shell.internal.topic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.gregor.shared.secrets.SecretKeys;
+import io.gregor.shared.text.Printable;
+import io.gregor.shared.topics.PluginTopicConfigs;
+import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Table;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows and changes the settings of topics through one broker, whose plugins define and check their keys. Owned by the
+ * thread that runs the command.
+ */
+public record TopicConfigs(BrokerCalls calls, int brokerId) {
+    private static final int ALTER_TIMEOUT_MS = 30_000;
+    private static final int ABOUT_LENGTH = 100;
+
+    /** A row for each key. */
+    public Table show(String topic) {
+        Table table = new Table("KEY", "VALUE", "FROM", "TYPE", "ABOUT");
+        describe(topic).stream()
+                .sorted(Comparator.comparing(DescribeConfigsResourceResult::name))
+                .forEach(entry -> {
+                    String about = Objects.toString(entry.documentation(), "")
+                            .replaceAll("<[^<>]+>", "")
+                            .replaceAll("\\s+", " ");
+                    table.add(
+                            entry.name(),
+                            value(entry),
+                            isSet(entry) ? "topic" : "default",
+                            ConfigType.forId(entry.configType()).name().toLowerCase(Locale.ROOT),
+                            new Cell(
+                                    about.length() > ABOUT_LENGTH ? about.substring(0, ABOUT_LENGTH) + "..." : about,
+                                    about));
+                });
+        return table;
+    }
+
+    /** The plugins' keys that are set, by topic. A value is hidden unless the broker shows it. */
+    Map<String, Map<String, String>> ofPlugins() {
+        Map<String, Map<String, String>> all = PluginTopicConfigs.byTopic(calls.image());
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData();
+        all.forEach((topic, values) -> {
+            values.replaceAll((key, value) -> SecretKeys.HIDDEN);
+            request.resources().add(resource(topic).setConfigurationKeys(List.copyOf(values.keySet())));
+        });
+        if (!all.isEmpty()) {
+            calls
+                    .ask(
+                            Map.of(brokerId, new DescribeConfigsRequest.Builder(request)),
+                            DescribeConfigsResponse.class,
+                            BrokerCalls.READ_TIMEOUT_MS)
+                    .values()
+                    .stream()
+                    .flatMap(response -> response.data().results().stream())
+                    .forEach(result -> result.configs().stream()
+                            .filter(entry -> entry.value() != null)
+                            .forEach(entry -> requireNonNull(all.get(result.resourceName()))
+                                    .replace(entry.name(), entry.value())));
+        }
+        return all;
+    }
+
+    public Details set(String topic, Map<String, String> values, boolean isDryRun) {
+        Topics.find(calls.image(), topic, OptionalInt.empty());
+        return alter(
+                topic,
+                values.entrySet().stream()
+                        .map(one -> new AlterableConfig()
+                                .setName(one.getKey())
+                                .setValue(one.getValue())
+                                .setConfigOperation(OpType.SET.id()))
+                        .toList(),
+                isDryRun);
+    }
+
+    public Details unset(String topic, List<String> keys, boolean isDryRun) {
+        Topics.find(calls.image(), topic, OptionalInt.empty());
+        Map<String, String> stored = new HashMap<>(PluginTopicConfigs.of(calls.image(), topic));
+        stored.putAll(
+                calls.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        for (String key : keys) {
+            if (!stored.containsKey(key)) {
+                throw new IllegalArgumentException("key=" + Printable.of(key.split("=", 2)[0])
+                        + (key.contains("=") ? " takes no value here" : " is not set") + ", topic:settings " + topic
+                        + " from=topic lists the keys that are set");
+            }
+        }
+        return alter(
+                topic,
+                keys.stream()
+                        .distinct()
+                        .map(key -> new AlterableConfig().setName(key).setConfigOperation(OpType.DELETE.id()))
+                        .toList(),
+                isDryRun);
+    }
+
+    private Details alter(String topic, List<AlterableConfig> changes, boolean isDryRun) {
+        AlterConfigsResource resource = new AlterConfigsResource()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(topic);
+        for (AlterableConfig change : changes) {
+            if (change.value().getBytes(UTF_8).length > Short.MAX_VALUE) {
+                throw new IllegalArgumentException("the value of key=" + Printable.of(change.name())
+                        + " must have at most " + Short.MAX_VALUE + " bytes");
+            }
+            resource.configs().add(change);
+        }
+        IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData().setValidateOnly(isDryRun);
+        request.resources().add(resource);
+        var result = calls.call(
+                        brokerId,
+                        new IncrementalAlterConfigsRequest.Builder(request),
+                        IncrementalAlterConfigsResponse.class,
+                        ALTER_TIMEOUT_MS)
+                .data()
+                .responses()
+                .get(0);
+        BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + topic + " is not changed");
+        return Details.message("topic=" + topic + (isDryRun ? " would be changed" : " changed"));
+    }
+
+    private List<DescribeConfigsResourceResult> describe(String topic) {
+        Topics.find(calls.image(), topic, OptionalInt.empty());
+        DescribeConfigsRequestData request =
+                new DescribeConfigsRequestData().setIncludeDocumentation(true).setResources(List.of(resource(topic)));
+        var result = calls.call(
+                        brokerId,
+                        new DescribeConfigsRequest.Builder(request),
+                        DescribeConfigsResponse.class,
+                        BrokerCalls.READ_TIMEOUT_MS)
+                .data()
+                .results()
+                .get(0);
+        BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + topic + " is not described");
+        return result.configs();
+    }
+
+    private static DescribeConfigsResource resource(String topic) {
+        return new DescribeConfigsResource()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(topic);
+    }
+
+    private static boolean isSet(DescribeConfigsResourceResult entry) {
+        return entry.configSource() == ConfigSource.TOPIC_CONFIG.id();
+    }
+
+    private static @Nullable String value(DescribeConfigsResourceResult entry) {
+        return entry.isSensitive() && entry.configSource() != ConfigSource.DEFAULT_CONFIG.id()
+                ? SecretKeys.HIDDEN
+                : entry.value();
+    }
+}
