@@ -16,6 +16,7 @@ import io.gregor.itest.replication.ReplicaBeanCases;
 import io.gregor.itest.replication.ReplicaShellCases;
 import io.gregor.itest.replication.TieredReplicaCases;
 import io.gregor.itest.replication.WaitingProduceCases;
+import io.gregor.itest.settings.PluginSettingsCases;
 import io.gregor.itest.transactions.TransactionFailoverCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
@@ -36,6 +37,9 @@ class ClusterIT {
 
     @Nested
     class MixedCluster extends MixedClusterCases {}
+
+    @Nested
+    class PluginSettings extends PluginSettingsCases {}
 
     @Nested
     class Membership extends MembershipCases {}

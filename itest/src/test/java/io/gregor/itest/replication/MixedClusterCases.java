@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A broker registers as Kafka's do, without Gregor's mark. It never sends a heartbeat, so it stays fenced. */
 public class MixedClusterCases {
-    private static final int KAFKA = 77;
+    public static final int KAFKA = 77;
 
     @Test
     void theInterBrokerListenerDoesNotMoveBesideKafka() {
@@ -41,7 +41,7 @@ public class MixedClusterCases {
         return cluster.shell(id, "node:list node=" + KAFKA).output().contains("fenced");
     }
 
-    private static void register(Cluster cluster) {
+    public static void register(Cluster cluster) {
         var broker = new BrokerRegistrationRequestData()
                 .setBrokerId(KAFKA)
                 .setClusterId(Cluster.ID)

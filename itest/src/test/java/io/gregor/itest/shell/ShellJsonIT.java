@@ -58,15 +58,26 @@ class ShellJsonIT {
         JsonNode change = json("config:set max.connections.per.ip=999");
         json("plugin:try " + GregorProcess.DISTRIBUTION.toRealPath().resolve("examples/example-echo.jar"));
         Map<String, String> calls = Map.of(
-                "change:show", "change:show " + change.get("change"),
-                "config:reload", "config:reload --dry-run",
-                "config:show KEY", "config:show log.dirs",
-                "config:set", "config:set max.connections.per.ip=998 --dry-run",
-                "plugin:show", "plugin:show io.gregor.example-echo",
-                "replica:show", "replica:show json-0",
-                "topic:create", "topic:create other --dry-run",
-                "topic:write", "topic:write json v",
-                "topic:read", "topic:read json");
+                "change:show",
+                "change:show " + change.get("change"),
+                "config:reload",
+                "config:reload --dry-run",
+                "config:show KEY",
+                "config:show log.dirs",
+                "config:set",
+                "config:set max.connections.per.ip=998 --dry-run",
+                "plugin:show",
+                "plugin:show io.gregor.example-echo",
+                "replica:show",
+                "replica:show json-0",
+                "topic:create",
+                "topic:create other --dry-run",
+                "topic:settings",
+                "topic:settings json",
+                "topic:write",
+                "topic:write json v",
+                "topic:read",
+                "topic:read json");
         try {
             for (JsonObject object : ShellPage.read().jsonObjects()) {
                 if (!EMPTY.contains(object.command())) {

@@ -10,6 +10,7 @@ import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.plugins.ExamplePlugin;
 import io.gregor.itest.security.SecuredNode;
+import io.gregor.itest.settings.Ranges;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * What a node has learned since its start: a listener, a number of network threads, a default of the logs, SCRAM users,
- * ACLs, a plugin, and a topic with many partitions. Each is checked by its effect. Owned by the test thread.
+ * ACLs, plugins, and a topic with many partitions. Each is checked by its effect. Owned by the test thread.
  */
 final class DynamicState {
     private static final String WIDE = "wide";
@@ -61,6 +62,7 @@ final class DynamicState {
     void create() throws Exception {
         secured.addScramUsers();
         ExamplePlugin.drop(node, "echo");
+        Ranges.deploy(List.of(node.home()));
         try (Admin admin = Admin.create(secured.clients())) {
             Waits.get(admin.createTopics(List.of(new NewTopic(WIDE, partitions, (short) 1)))
                     .all());
@@ -78,7 +80,11 @@ final class DynamicState {
     void change() {
         changes++;
         try (Admin admin = Admin.create(secured.clients())) {
-            set(admin, "num.network.threads=" + networkThreads(), "message.max.bytes=" + maxBytes());
+            set(
+                    admin,
+                    "num.network.threads=" + networkThreads(),
+                    "message.max.bytes=" + maxBytes(),
+                    "range.ceiling=" + changes);
             Waits.get(admin.createTopics(List.of(new NewTopic(topicOfBob(changes), 1, (short) 1)))
                     .all());
             allow(admin, "bob", topicOfBob(changes));
@@ -95,6 +101,10 @@ final class DynamicState {
             try (EchoClient echo = EchoClient.connect("127.0.0.1", extraPort, Waits.LIMIT)) {
                 assertThat(echo.echo("hello".getBytes(UTF_8))).asString(UTF_8).isEqualTo("hello");
             }
+            assertThat(node.shell("topic:set " + WIDE + " " + Ranges.MAX + "=-1")
+                            .output()
+                            .strip())
+                    .endsWith("from min to " + changes);
             assertBobSeesOnlyHisTopics();
             assertAllPartitionsRespond();
             assertLimitOfRecords();
