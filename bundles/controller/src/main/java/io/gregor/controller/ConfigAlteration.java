@@ -3,6 +3,7 @@ package io.gregor.controller;
 import io.gregor.api.Request;
 import io.gregor.controller.internal.ConfigAuthorization;
 import io.gregor.controller.internal.ConfigChanges;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.Configurations;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
@@ -25,7 +28,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.controller.ControllerWrite;
 import org.apache.kafka.controller.ResultOrError;
+import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -61,6 +66,7 @@ public final class ConfigAlteration {
     private final String nodeId;
     private final LiveConfig live;
     private final LogLevels levels;
+    private final AlterConfigPolicy policy;
 
     /** Creates the component. */
     @Activate
@@ -68,12 +74,14 @@ public final class ConfigAlteration {
             @Reference ControllerCalls calls,
             @Reference NodeConfig config,
             @Reference LiveConfig live,
-            @Reference LogLevels levels) {
+            @Reference LogLevels levels,
+            @Reference PolicyServices policies) {
         this.calls = calls;
         this.config = config;
         this.nodeId = Integer.toString(config.nodeId());
         this.live = live;
         this.levels = levels;
+        this.policy = policies.policies().alterConfigCalls();
     }
 
     ControllerCalls calls() {
@@ -114,6 +122,17 @@ public final class ConfigAlteration {
                     alone.forEach((resource, error) -> all.put(resource, error.join()));
                     return changes.outcomes(all);
                 });
+    }
+
+    /** Stores changes among which a topic has keys of plugins. */
+    <T> CompletableFuture<T> withPluginKeys(
+            Request request, boolean isDryRun, BiFunction<PluginTopicWrite, AlterConfigPolicy, T> store) {
+        boolean isForwarded = ControllerCalls.isForwarded(request);
+        return ControllerWrite.run(
+                calls.controller(),
+                "alterConfigs",
+                OptionalLong.empty(),
+                write -> store.apply(new PluginTopicWrite(write, isForwarded, isDryRun), policy));
     }
 
     /** Changes log levels of this node, or returns the error. */

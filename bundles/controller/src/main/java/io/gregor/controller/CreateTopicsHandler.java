@@ -4,10 +4,12 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.controller.internal.DuplicateDetector;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.Configurations;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.controller.ControllerRequestContext;
+import org.apache.kafka.controller.ControllerWrite;
 import org.apache.kafka.server.quota.ControllerMutationQuota;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -53,13 +57,26 @@ public final class CreateTopicsHandler implements RequestHandler {
         ControllerCalls.respondWithQuota(
                 request,
                 quota,
-                calls.controller()
-                        .createTopics(
-                                ControllerCalls.context(request, data.timeoutMs(), quota),
-                                allowed,
-                                describable(request.context(), names.once()),
-                                ControllerCalls.isForwarded(request)),
+                create(
+                        ControllerCalls.context(request, data.timeoutMs(), quota),
+                        allowed,
+                        describable(request.context(), names.once()),
+                        ControllerCalls.isForwarded(request)),
                 created -> new CreateTopicsResponse(withRefused(created, names, creatable)));
+    }
+
+    private CompletableFuture<CreateTopicsResponseData> create(
+            ControllerRequestContext context,
+            CreateTopicsRequestData data,
+            Set<String> describable,
+            boolean isForwarded) {
+        if (data.topics().stream().noneMatch(PluginTopicWrite::isNeeded)) {
+            return calls.controller().createTopics(context, data, describable, isForwarded);
+        }
+        return ControllerWrite.run(
+                calls.controller(), "createTopics", context.deadlineNs(), write -> new PluginTopicWrite(
+                                write, isForwarded, data.validateOnly())
+                        .create(context, data, describable));
     }
 
     private Set<String> creatable(RequestContext client, Set<String> names) {

@@ -4,6 +4,7 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.controller.internal.ConfigChanges;
+import io.gregor.controller.internal.PluginTopicWrite;
 import io.gregor.internal.node.Configurations;
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
@@ -103,6 +104,10 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler {
                 Map<ConfigResource, AlterConfigsResource> changes) {
             Map<ConfigResource, Map<String, Map.Entry<OpType, String>>> operations = new HashMap<>();
             changes.forEach((resource, change) -> operations.put(resource, operations(change)));
+            if (PluginTopicWrite.isNeeded(operations)) {
+                return alteration.withPluginKeys(
+                        request, isDryRun, (write, policy) -> write.change(operations, policy));
+            }
             return alteration
                     .calls()
                     .controller()

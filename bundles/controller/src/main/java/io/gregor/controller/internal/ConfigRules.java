@@ -2,6 +2,7 @@ package io.gregor.controller.internal;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.secrets.ProviderReferences;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -45,9 +46,12 @@ public final class ConfigRules implements ConfigurationValidator {
         switch (resource.type()) {
             case TOPIC -> {
                 requireTopicName(resource.name());
+                Map<String, String> ofKafka = withoutNulls(newConfigs, "topic");
+                // PluginTopicWrite has checked these keys of a new topic, and stores them elsewhere.
+                ofKafka.keySet().removeIf(PluginTopicConfigs::isOfPlugin);
                 LogConfig.validate(
                         existingConfigs,
-                        withoutNulls(newConfigs, "topic"),
+                        ofKafka,
                         topicDefaults.get(),
                         new RemoteLogManagerConfig(config.values()).isRemoteStorageSystemEnabled());
             }

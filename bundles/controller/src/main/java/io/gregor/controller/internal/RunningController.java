@@ -73,6 +73,7 @@ public final class RunningController implements AutoCloseable {
                     public void close() {}
                 })
                 .ifPresent(publisher -> publishers.add(new PublisherInstallation(feed, publisher)));
+        publishers.add(new PublisherInstallation(feed, new DeletedTopicsSweep(controller)));
         slot.taken();
     }
 

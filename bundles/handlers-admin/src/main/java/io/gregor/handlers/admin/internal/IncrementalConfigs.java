@@ -2,11 +2,13 @@ package io.gregor.handlers.admin.internal;
 
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
@@ -61,6 +63,23 @@ public record IncrementalConfigs(IncrementalAlterConfigsRequestData data, short 
                 new IncrementalAlterConfigsRequestData().setValidateOnly(data.validateOnly());
         resources.forEach(resource -> some.resources().mustAdd(resource.duplicate()));
         return new IncrementalAlterConfigsRequest(some, version);
+    }
+
+    @Override
+    public AbstractRequest withTopics(Map<String, List<SettingChange>> topics) {
+        List<AlterConfigsResource> resources = new ArrayList<>();
+        topics.forEach((topic, settings) -> {
+            AlterConfigsResource resource = new AlterConfigsResource()
+                    .setResourceType(ConfigResource.Type.TOPIC.id())
+                    .setResourceName(topic);
+            settings.forEach(one -> resource.configs()
+                    .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                            .setName(one.key())
+                            .setConfigOperation(one.operation())
+                            .setValue(one.value())));
+            resources.add(resource);
+        });
+        return with(resources);
     }
 
     @Override

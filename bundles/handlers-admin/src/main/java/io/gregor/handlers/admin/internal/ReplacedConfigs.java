@@ -2,11 +2,13 @@ package io.gregor.handlers.admin.internal;
 
 import io.gregor.shared.admin.ProposedValues;
 import io.gregor.shared.admin.SettingChange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
@@ -60,6 +62,22 @@ public record ReplacedConfigs(AlterConfigsRequestData data, short version)
         AlterConfigsRequestData some = new AlterConfigsRequestData().setValidateOnly(data.validateOnly());
         resources.forEach(resource -> some.resources().mustAdd(resource.duplicate()));
         return new AlterConfigsRequest(some, version);
+    }
+
+    @Override
+    public AbstractRequest withTopics(Map<String, List<SettingChange>> topics) {
+        List<AlterConfigsResource> resources = new ArrayList<>();
+        topics.forEach((topic, settings) -> {
+            AlterConfigsResource resource = new AlterConfigsResource()
+                    .setResourceType(ConfigResource.Type.TOPIC.id())
+                    .setResourceName(topic);
+            settings.forEach(one -> resource.configs()
+                    .add(new AlterConfigsRequestData.AlterableConfig()
+                            .setName(one.key())
+                            .setValue(one.value())));
+            resources.add(resource);
+        });
+        return with(resources);
     }
 
     @Override
