@@ -56,4 +56,17 @@ public interface ClientQuotas {
      * @param callback notified once of the start and once of the end
      */
     void throttle(ClientQuotaType type, RequestContext who, int throttleTimeMs, ThrottleCallback callback);
+
+    /** Notes that a plugin throttles the client of the request with this very context. The longest time counts. */
+    default void demand(RequestContext request, int throttleTimeMs) {}
+
+    /** Whether {@link #takeDemand} may return a time for some request. */
+    default boolean hasDemands() {
+        return false;
+    }
+
+    /** Returns and forgets the time that was demanded for a request; 0 if none was. */
+    default int takeDemand(RequestContext request) {
+        return 0;
+    }
 }

@@ -29,6 +29,7 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
     private final Map<ClientQuotaType, ThrottledClients> throttled = new EnumMap<>(ClientQuotaType.class);
     private final CallbackFaults faults;
     private final QuotaClientIds clientIds;
+    private final DemandedThrottles demands = new DemandedThrottles();
 
     /**
      * Takes ownership of the managers, which must be unused.
@@ -60,44 +61,64 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
         };
     }
 
+    /** A Produce with acks=0 has no response, and is only throttled by its own quota. So that takes demands too. */
     @Override
     public boolean limits(ClientQuotaType type) {
+        return isSet(type) || (type == ClientQuotaType.PRODUCE && demands.hasAny());
+    }
+
+    private boolean isSet(ClientQuotaType type) {
         return manager(type).quotasEnabled();
     }
 
     @Override
     public int record(ClientQuotaType type, RequestContext who, double value, long nowMs) {
-        return limits(type)
+ int quotaMs = isSet(type)
                 ? faults.call(
                         () -> manager(type).recordAndGetThrottleTimeMs(session(who), clientId(type, who), value, nowMs),
-                        0)
-                : 0;
+                        0) : 0;
+        return type == ClientQuotaType.PRODUCE ? Math.max(quotaMs, demands.take(who)) : quotaMs;
+    }
+
+    @Override
+    public void demand(RequestContext request, int throttleTimeMs) {
+        demands.add(request, throttleTimeMs);
+    }
+
+    @Override
+    public boolean hasDemands() {
+        return demands.hasAny();
+    }
+
+    @Override
+    public int takeDemand(RequestContext request) {
+        return demands.take(request);
     }
 
     @Override
     public void recordNoThrottle(ClientQuotaType type, RequestContext who, double value) {
-        if (limits(type)) {
+        if (isSet(type)) {
             faults.run(() -> manager(type).recordNoThrottle(session(who), clientId(type, who), value));
         }
     }
 
     @Override
     public void unrecord(ClientQuotaType type, RequestContext who, double value, long nowMs) {
-        if (limits(type)) {
+        if (isSet(type)) {
             faults.run(() -> manager(type).unrecordQuotaSensor(session(who), clientId(type, who), value, nowMs));
         }
     }
 
     @Override
     public void recordExempt(double value) {
-        if (limits(ClientQuotaType.REQUEST)) {
+        if (isSet(ClientQuotaType.REQUEST)) {
             managers.request().exemptSensor().record(value);
         }
     }
 
     @Override
     public double maxValueInWindow(ClientQuotaType type, RequestContext who) {
-        return limits(type)
+        return isSet(type)
                 ? faults.call(
                         () -> manager(type).maxValueInQuotaWindow(session(who), clientId(type, who)), Double.MAX_VALUE)
                 : Double.MAX_VALUE;
@@ -105,7 +126,7 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
 
     @Override
     public ControllerMutationQuota mutations(RequestContext who, int strictSince) {
-        if (!limits(ClientQuotaType.CONTROLLER_MUTATION)) {
+        if (!isSet(ClientQuotaType.CONTROLLER_MUTATION)) {
             return ControllerMutationQuota.UNBOUNDED_CONTROLLER_MUTATION_QUOTA;
         }
         return faults.call(

@@ -68,10 +68,17 @@ public final class QuotaMeter {
         }
     }
 
-    /** Whether a request quota is configured. */
+    /** Whether a request quota is configured, or a plugin throttles some request. */
     boolean isOn() {
         ClientQuotas current = quotas;
-        return current != null && current.limits(ClientQuotaType.REQUEST);
+        return current != null && (current.limits(ClientQuotaType.REQUEST) || current.hasDemands());
+    }
+
+    /** Takes the throttle time that plugins have demanded for a request, in milliseconds. */
+    int takeDemand(DispatchedRequest request) {
+        ClientQuotas current = quotas;
+        int timeMs = current == null ? 0 : current.takeDemand(request.context());
+        return isExempt(request) ? 0 : timeMs;
     }
 
     /** Records a request's handler thread time. Returns the throttle time in milliseconds. */

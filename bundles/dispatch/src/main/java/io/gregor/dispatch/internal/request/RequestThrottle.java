@@ -16,6 +16,8 @@ final class RequestThrottle {
 
     /** Records the request's thread time against the request quota, once. Returns that quota's throttle time. */
     int recordTime(DispatchedRequest request) {
+        // Not part of the result, for which a Fetch would be emptied.
+        demand(ClientQuotaType.REQUEST, request.dispatcher().meter().takeDemand(request));
         if (requestQuotaMs == NOT_RECORDED) {
             Dispatcher dispatcher = request.dispatcher();
             requestQuotaMs = dispatcher.meter().isOn() && isCharged(request)
