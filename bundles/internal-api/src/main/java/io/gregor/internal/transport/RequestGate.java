@@ -17,6 +17,12 @@ public interface RequestGate {
     int TRIAL = Integer.MIN_VALUE;
 
     /**
+     * The correlation id of a plugin's Produce. Requests in flight may wait for it, so the gate holds it as late as
+     * WriteTxnMarkers. A client that uses it gains only that moment.
+     */
+    int PLUGIN_APPEND = TRIAL + 1;
+
+    /**
      * Holds every further request with one of these API keys, and no others, until the next call or {@link #open}.
      * Blocks until no network thread lets one through any more: one turn of each, and a second at most.
      */

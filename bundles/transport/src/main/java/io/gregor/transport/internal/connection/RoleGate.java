@@ -68,6 +68,9 @@ public final class RoleGate implements RequestGate {
             return -1;
         }
         short key = frame.getShort(0);
+        if (key == ApiKeys.PRODUCE.id && frame.getInt(CORRELATION_ID_AT) == PLUGIN_APPEND) {
+            return ApiKeys.WRITE_TXN_MARKERS.id;
+        }
         return key == ApiKeys.API_VERSIONS.id && frame.getInt(CORRELATION_ID_AT) == TRIAL ? TRIAL : key;
     }
 
