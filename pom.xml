@@ -39,6 +39,7 @@
     <module>bundles/transactions</module>
     <module>bundles/share</module>
     <module>bundles/telemetry</module>
+    <module>bundles/services</module>
     <module>bundles/broker</module>
     <module>bundles/cluster</module>
     <module>bundles/handlers-cluster</module>

@@ -173,6 +173,7 @@
         <include>io.gregor:security-tls</include>
         <include>io.gregor:security-sasl</include>
         <include>io.gregor:quotas</include>
+        <include>io.gregor:services</include>
         <include>io.gregor:http</include>
       </includes>
     </dependencySet>

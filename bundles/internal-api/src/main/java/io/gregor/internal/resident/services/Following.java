@@ -1,0 +1,30 @@
+package io.gregor.internal.resident.services;
+
+import io.gregor.api.cluster.Topics;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.requests.RequestContext;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+
+/**
+ * One call of {@code Topics.follow}. Shared: any thread.
+ *
+ * @param caller null if the plugin reads as itself
+ * @param owner of the listener's bundle, if it has one
+ * @param positions the next offset for the listener, in each partition
+ * @param turn completes after the deliveries that have begun, in either version of the services
+ */
+public record Following(
+        String topic,
+        Topics.Start start,
+        @Nullable RequestContext caller,
+        Consumer<ConsumerRecords<byte[], byte[]>> listener,
+        @Nullable BundleContext owner,
+        CompletableFuture<Void> end,
+        AtomicReference<Map<TopicIdPartition, Long>> positions,
+        AtomicReference<CompletableFuture<Void>> turn) {}

@@ -1,0 +1,78 @@
+package io.gregor.services.internal;
+
+import io.gregor.api.cluster.ClusterAdmin;
+import io.gregor.internal.handover.Relay;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+
+/** Opens Kafka's admin client at a plugin's call, and closes it when it is idle. Shared: any thread. */
+final class PluginAdmin implements ClusterAdmin {
+    private final Parts parts;
+    private final AtomicReference<Relay<Admin>> relay;
+    private final AtomicReference<Opened> opened = new AtomicReference<>();
+
+    private record Opened(AdminNetwork network, CompletableFuture<Admin> admin) {}
+
+    PluginAdmin(Parts parts, AtomicReference<Relay<Admin>> relay) {
+        this.parts = parts;
+        this.relay = relay;
+    }
+
+    /** Takes the calls of the plugins that have their client from a previous version. */
+    void takeOver() {
+        Relay<Admin> held = relay.get();
+        if (held != null) {
+            held.to(own());
+        }
+    }
+
+    @Override
+    public Admin admin() {
+        return relay.updateAndGet(held -> held == null ? Relay.of(Admin.class, own()) : held).proxy();
+    }
+
+    private Admin own() {
+        return (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::call);
+    }
+
+    private @Nullable Object call(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("close")) {
+            return null;
+        }
+        try {
+            return method.invoke(method.getDeclaringClass() == Object.class ? relay : open().join(), arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getTargetException();
+        }
+    }
+
+    /** A worker makes it, because its thread would otherwise inherit the class loader of the calling plugin. */
+    private synchronized CompletableFuture<Admin> open() {
+        parts.node().requireBroker();
+        Opened current = opened.get();
+        if (current == null) {
+            AdminNetwork network = new AdminNetwork(parts.node(), parts.time());
+            current = new Opened(network, CompletableFuture.supplyAsync(network::open, parts.workers()));
+            opened.set(current);
+            parts.loop().execute(() -> {});
+        }
+        current.network().use();
+        return current.admin();
+    }
+
+    /** Closes a client that was idle for this long. Returns whether one is still open. */
+    synchronized boolean step(long idleMs) {
+        Opened current = opened.get();
+        if (current != null && parts.nowMs() - current.network().usedMs() >= idleMs) {
+            opened.set(null);
+            var unused = current.admin().thenAcceptAsync(admin -> admin.close(Duration.ofMillis(idleMs)), parts.workers());
+        }
+        return opened.get() != null;
+    }
+}
