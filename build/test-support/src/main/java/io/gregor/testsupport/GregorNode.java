@@ -186,6 +186,17 @@ public final class GregorNode
         return running().node().shell(command);
     }
 
+    /**
+     * Reads a metric that a plugin has declared with {@link io.gregor.api.metrics.PluginMetrics}.
+     *
+     * @param name as it is declared
+     * @param labels select the series, each as {@code label=value}
+     * @return the sum of their counts, of a gauge's values, or of the numbers of a timing's durations; 0 without a series
+     */
+    public double metric(String name, String... labels) {
+        return MetricBeans.sum(name, labels);
+    }
+
     private ConditionFactory waiting(String what) {
         return await("waiting for " + what)
                 .atMost(settings.limit())

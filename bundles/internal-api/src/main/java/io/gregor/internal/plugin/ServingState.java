@@ -1,5 +1,10 @@
 package io.gregor.internal.plugin;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * Whether the services of a bundle receive requests. A bundle is {@link #LIVE} unless the deployer sets another state.
  * Immutable.
@@ -57,5 +62,16 @@ public record ServingState(Kind kind, int sharePercent) {
     /** Used for a share of the connections. */
     public static ServingState trial(int sharePercent) {
         return new ServingState(Kind.TRIAL, sharePercent);
+    }
+
+    /**
+     * Of the versions of one plugin, the bundle that serves what cannot be divided among connections: the newest that is
+     * used for all, or else one on trial.
+     */
+    public static Optional<Long> serving(Collection<Long> bundleIds, Map<Long, ServingState> states) {
+        return bundleIds.stream()
+                .filter(id -> states.getOrDefault(id, LIVE).isUsed())
+                .max(Comparator.comparing((Long id) -> states.getOrDefault(id, LIVE).isUsedForAll())
+                        .thenComparing(Comparator.naturalOrder()));
     }
 }

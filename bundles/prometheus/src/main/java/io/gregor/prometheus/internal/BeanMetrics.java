@@ -105,7 +105,13 @@ final class BeanMetrics {
     private List<Series> series(ObjectName object) {
         BeanName bean = BeanName.of(object);
         if (bean.domain().equals(GREGOR)) {
-            return ofGregor(object, bean);
+            Name own = new Name("plugin_" + bean.name(), bean.tags());
+            return switch (bean.type()) {
+                case "PluginCounter" -> List.of(Series.number(own.suffixed(Type.TOTAL), Type.COUNTER, attribute(object, "Count")));
+                case "PluginGauge" -> List.of(Series.number(own, Type.GAUGE, attribute(object, "Value")));
+                case "PluginTiming" -> List.of(Series.summary(own.suffixed("_time_ms"), () -> summary(object)));
+                default -> ofGregor(object, bean);
+            };
         } else if (bean.name().endsWith("PerSec") || bean.name().endsWith("Percent")) {
             return KafkaNames.meter(
                     bean,
