@@ -1,8 +1,8 @@
 package io.gregor.shell;
 
+import io.gregor.shell.internal.CommandPages;
 import io.gregor.shell.internal.CommandRunner;
 import io.gregor.shell.internal.DeclaredCommand;
-import io.gregor.shell.internal.RegisteredCommands;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,9 +24,9 @@ public final class CommandRegistry {
 
     /** Called by Declarative Services. */
     @Activate
-    public CommandRegistry(@Reference CommandProcessor processor, BundleContext bundle) {
+    public CommandRegistry(@Reference CommandProcessor processor, @Reference CommandPages pages, BundleContext bundle) {
         this.bundle = bundle;
-        this.runner = new CommandRunner(processor, new RegisteredCommands(bundle));
+        this.runner = new CommandRunner(processor, pages);
     }
 
     /** Runs the commands of all bundles. Its users stop before this component withdraws the commands. */

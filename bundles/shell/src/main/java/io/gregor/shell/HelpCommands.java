@@ -4,12 +4,11 @@ import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandHelp;
 import io.gregor.shell.internal.CommandNames;
 import io.gregor.shell.internal.CommandPages;
-import io.gregor.shell.internal.RegisteredCommands;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Shows the help of all commands. Immutable. */
 @Component
@@ -18,8 +17,8 @@ public final class HelpCommands implements CommandSet {
 
     /** Called by Declarative Services. */
     @Activate
-    public HelpCommands(BundleContext bundle) {
-        this.pages = new RegisteredCommands(bundle);
+    public HelpCommands(@Reference CommandPages pages) {
+        this.pages = pages;
     }
 
     @Command(name = "gregor:help", example = "help connection:list")

@@ -5,15 +5,14 @@ import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandNames;
 import io.gregor.shell.internal.CommandPages;
 import io.gregor.shell.internal.ParsedArguments;
-import io.gregor.shell.internal.RegisteredCommands;
 import io.gregor.shell.internal.Suggestions;
 import java.util.List;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /** Commands about the shell itself. Immutable. */
 @Component
@@ -22,8 +21,8 @@ public final class ShellCommands implements CommandSet {
 
     /** Called by Declarative Services. */
     @Activate
-    public ShellCommands(BundleContext bundle) {
-        this.pages = new RegisteredCommands(bundle);
+    public ShellCommands(@Reference CommandPages pages) {
+        this.pages = pages;
     }
 
     @Command(name = "shell:complete", example = "shell:complete li")

@@ -4,6 +4,7 @@ import io.gregor.shared.spelling.EditDistance;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -13,7 +14,8 @@ import org.apache.felix.service.command.CommandSession;
 /** The names of the registered commands. Immutable. */
 public final class CommandNames {
     private static final String VARIABLE = ".commands";
-    private static final int FARTHEST = 3;
+    private static final String ADDED = ".gregor.commands";
+private static final int FARTHEST = 3;
 
     /** The commands that run without their scope. None of them changes anything. */
     private static final Set<String> SHORT = Set.of(
@@ -48,13 +50,18 @@ public final class CommandNames {
     /** Returns the commands that a session can run, as {@code scope:function}. */
     public static CommandNames of(CommandSession session) {
         SortedSet<String> names = new TreeSet<>();
-        if (session.get(VARIABLE) instanceof Collection<?> known) {
-            known.forEach(name -> names.add(String.valueOf(name)));
-        }
+        for (String variable : List.of(VARIABLE, ADDED)) {
+ if (session.get(variable) instanceof Collection<?> known) { known.forEach(name -> names.add(String.valueOf(name))); } }
         return new CommandNames(names);
     }
 
-    /** The names with this beginning, in order. */
+    /** Lets one session run further commands. */
+static void add(CommandSession session, Map<String, ?> commands) {
+ commands.forEach(session::put);
+ session.put(ADDED, commands.keySet());
+}
+
+/** The names with this beginning, in order. */
     public List<String> startingWith(String prefix) {
         return names.stream().filter(name -> name.startsWith(prefix)).toList();
     }

@@ -1,5 +1,7 @@
 package io.gregor.shell.internal;
 
+import io.gregor.api.shell.Rows;
+import io.gregor.api.shell.ShellCommand;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import io.gregor.shell.internal.output.Table;
@@ -11,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 
@@ -44,12 +47,24 @@ public record CommandPage(String scope, String function, String example, List<Me
 
     /** Whether a method is declared to return this kind of {@link Output}, or any. */
     boolean mayReturn(Class<? extends Output> kind) {
-        return methods.stream().map(Method::getReturnType).anyMatch(type -> type == kind || type == Output.class);
-    }
+        return methods.stream().map(CommandPage::outputType).anyMatch(type -> type == kind || type == Output.class);
+}
 
-    /** Whether it is one of Gregor's commands that change nothing, and that {@code gregor shell} can repeat. */
+private static Class<?> outputType(Method method) {
+ if (method.isAnnotationPresent(ShellCommand.class)) {
+   return method.getReturnType() == Rows.class ? Table.class : Details.class;
+ }
+ return method.getReturnType();
+}
+
+/** What a plugin has declared with the public API. */
+private Optional<ShellCommand> provided() {
+ return methods.stream().findFirst().map(method -> method.getAnnotation(ShellCommand.class));
+}
+
+    /** Whether it is a command that changes nothing, and that {@code gregor shell} can repeat. */
     boolean isWatchable() {
-        return function.matches("list|show|lag|read") && (mayReturn(Table.class) || mayReturn(Details.class));
+        return function.matches("list|show|lag|read") && (mayReturn(Table.class) || mayReturn(Details.class)) && provided().map(ShellCommand::readOnly).orElse(true);
     }
 
     /** The name to type. */
@@ -69,15 +84,27 @@ public record CommandPage(String scope, String function, String example, List<Me
 
     /** Whether it declares its arguments, so that {@link Syntax} parses them instead of Gogo. */
     boolean hasSyntax() {
-        return methods.stream().anyMatch(method -> method.isAnnotationPresent(Arguments.class) || takesFilters(method));
+        return provided().isPresent() || methods.stream().anyMatch(method -> method.isAnnotationPresent(Arguments.class) || takesFilters(method));
     }
 
-    static boolean takesFilters(Method method) {
+    /** Whether its positional arguments are the filters of its table. */
+public static boolean takesFilters(Method method) {
+ShellCommand provided = method.getAnnotation(ShellCommand.class);
+if (provided != null) {
+ return provided.readOnly() && outputType(method) == Table.class && Arrays.stream(provided.arguments()).allMatch(argument -> argument.startsWith("[--"));
+}
         return method.isAnnotationPresent(Command.class)
                 && List.of(method.getParameterTypes()).contains(List.class);
     }
 
     private static Usage usage(Method method) {
+ShellCommand provided = method.getAnnotation(ShellCommand.class);
+if (provided != null) {
+ List<String> words = new ArrayList<>(List.of(provided.arguments()));
+ if (takesFilters(method)) { words.add(0, Table.FILTERS); }
+ Usage spelled = spelled(method, words);
+ return new Usage(provided.help(), spelled.arguments(), spelled.meanings());
+}
         if (takesFilters(method)) {
             return spelled(method, List.of(Table.FILTERS));
         }

@@ -1,10 +1,22 @@
 package io.gregor.shell.internal;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import org.apache.felix.service.command.Function;
 
 /** Finds the help pages of commands. Shared: any thread. */
 public interface CommandPages {
     /** Returns the pages whose name, {@code scope:function}, is wanted. */
     List<CommandPage> matching(Predicate<String> isWanted);
+
+    /** The commands that Gogo does not know by itself, by name. */
+    default Map<String, Function> ofPlugins() {
+        return Map.of();
+    }
+
+    /** The values that a plugin offers for an argument or option of its command. */
+    default List<String> suggest(String name, String argument) {
+        return List.of();
+    }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * The options that every command with an {@link Output} takes. The command itself does not see them. Owned by the thread
  * that runs the command.
  */
-final class OutputOptions {
+public final class OutputOptions {
     private static final String FORMAT = "[-o json]: prints JSON; also --output";
     private static final String SORT = "[--sort [-]COLUMN]: sorts by the raw values; - puts the largest first";
     private static final String TOP = "[--top N]: only the first N rows";
@@ -32,7 +32,7 @@ final class OutputOptions {
      *
      * @throws UsageException if one has no valid value
      */
-    OutputOptions(CommandPage page, List<Object> arguments) {
+    public OutputOptions(CommandPage page, List<Object> arguments) {
         this.page = page;
         for (Iterator<Object> rest = arguments.iterator(); rest.hasNext(); ) {
             Object argument = rest.next();
@@ -94,7 +94,7 @@ final class OutputOptions {
     }
 
     /** The arguments for the command. */
-    List<Object> others() {
+    public List<Object> others() {
         return others;
     }
 
@@ -102,15 +102,20 @@ final class OutputOptions {
         return isJson;
     }
 
-    /** Sorts and cuts a table, and returns the chosen form. */
-    String render(Output output, PrintStream errors) {
+    /** Sorts and cuts a table. */
+public void arrange(Output output) {
         if (output instanceof Table table) {
             if (!sort.isEmpty()) {
                 table.sort(sort.replaceFirst("^-", ""), sort.startsWith("-"));
             }
             table.cut(top);
         }
-        if (!isJson) {
+        }
+
+/** Arranges the output, and returns the chosen form. */
+String render(Output output, PrintStream errors) {
+arrange(output);
+if (!isJson) {
             return output.text();
         }
         output.notes().forEach(errors::println);

@@ -98,7 +98,7 @@ public final class Suggestions {
             return columns(page).map(column -> begun.startsWith("-") ? "-" + column : column);
         }
         if (takesValue.test(previous)) {
-            return VALUES.getOrDefault(previous, List.of()).stream();
+            return VALUES.getOrDefault(previous, pages.suggest(page.name(), previous)).stream();
         }
         if (begun.startsWith("-")) {
             Stream<String> options = forms.stream()
@@ -125,14 +125,16 @@ public final class Suggestions {
     }
 
     private Stream<String> argument(CommandPage page, String form, String begun) {
-        Source source = SOURCES.getOrDefault(page.scope() + " " + form, SOURCES.get(form));
+        List<String> ofPlugin = pages.suggest(page.name(), form);
+if (!ofPlugin.isEmpty()) { return ofPlugin.stream(); }
+Source source = SOURCES.getOrDefault(page.scope() + " " + form, SOURCES.get(form));
         if (form.equals("FILTER") && page.isWatchable() && (source == null || begun.contains("="))) {
             return filters(page, begun);
         }
         if (page.scope().equals("listener") && form.equals("KEY=VALUE")) {
             return ListenerKeys.usual().map(key -> key + "=");
         }
-        if (source == null || page.function().equals("add")) {
+        if (source == null || (page.function().equals("add") && !form.equals("TOPIC"))) {
             return VALUES.getOrDefault(form, List.of()).stream();
         }
         return cells(source).map(name -> form.contains("=") ? name + "=" : name);

@@ -1,0 +1,95 @@
+package io.gregor.testing;
+
+import io.gregor.api.shell.CommandCall;
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
+
+/** The call of a command, for a test that calls the method itself. Owned by the test's thread. */
+public final class FakeCommandCall implements CommandCall {
+    private final List<String> words;
+    private final Set<List<?>> rights = new HashSet<>();
+    private final List<String> progress = new CopyOnWriteArrayList<>();
+    private @Nullable KafkaPrincipal principal;
+
+    private FakeCommandCall(List<String> words) {
+        this.words = words;
+    }
+
+    /** A call by the node's own user. An option is one word: {@code --dry-run} or {@code --mode=reject}. */
+    public static FakeCommandCall of(String... words) {
+        return new FakeCommandCall(List.of(words));
+    }
+
+    /** Makes the caller a user of the cluster, such as {@code alice}, who has only the rights of {@link #allow}. */
+    public FakeCommandCall by(String user) {
+        principal = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user);
+        return this;
+    }
+
+    /** Gives the caller exactly this right. */
+    public FakeCommandCall allow(AclOperation operation, ResourceType type, String name) {
+        rights.add(List.of(operation, type, name));
+        return this;
+    }
+
+    /** The lines of progress so far. */
+    public List<String> progress() {
+        return List.copyOf(progress);
+    }
+
+    @Override
+    public void progress(String line) {
+        progress.add(line);
+    }
+
+    @Override
+    public List<String> arguments() {
+        return words.stream().filter(word -> !word.startsWith("--")).toList();
+    }
+
+    @Override
+    public List<String> options(String name) {
+        return words.stream()
+                .map(word -> word.split("=", 2))
+                .filter(parts -> name.startsWith("--") && parts[0].equals(name))
+                .map(parts -> parts.length == 2 ? parts[1] : "")
+                .toList();
+    }
+
+    @Override
+    public String user() {
+        return principal == null ? "gregor" : principal.toString();
+    }
+
+    @Override
+    public Optional<RequestContext> context() {
+        return Optional.ofNullable(principal).map(user -> new RequestContext(
+                new RequestHeader(ApiKeys.METADATA, ApiKeys.METADATA.latestVersion(), "console", 0),
+                "console",
+                InetAddress.getLoopbackAddress(),
+                user,
+                new ListenerName("console"),
+                SecurityProtocol.SASL_PLAINTEXT,
+                ClientInformation.EMPTY,
+                false));
+    }
+
+    @Override
+    public boolean isAllowed(AclOperation operation, ResourceType type, String name) {
+        return principal == null || rights.contains(List.of(operation, type, name));
+    }
+}

@@ -1,0 +1,78 @@
+package io.gregor.api.shell;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.ResourceType;
+import org.osgi.annotation.versioning.ProviderType;
+
+/** One run of a {@link ShellCommand}: its arguments and its caller. Any thread may use it until the method returns. */
+@ProviderType
+public interface CommandCall {
+    /** The arguments that are no options. Their number fits the declaration. */
+    List<String> arguments();
+
+    /** All values of an option such as {@code --rule}, in order. A flag has one empty value. */
+    List<String> options(String name);
+
+    /** The value of an option such as {@code --mode}. */
+    default Optional<String> option(String name) {
+        return options(name).stream().findFirst();
+    }
+
+    /** Whether a flag such as {@code --dry-run} was given. */
+    default boolean has(String flag) {
+        return !options(flag).isEmpty();
+    }
+
+    /** The caller as the journal names it: a user of the operating system, or a principal such as {@code User:alice}. */
+    String user();
+
+    /**
+     * The principal and address of a user of the cluster, to act as that user. Empty for the node's own user, who may
+     * do everything.
+     */
+    Optional<RequestContext> context();
+
+    /** Asks the authorizer whether the caller has a right, and logs nothing. */
+    boolean isAllowed(AclOperation operation, ResourceType type, String name);
+
+    /**
+     * Ends the command unless the caller has a right.
+     *
+     * @throws AuthorizationException which the route returns as status 403
+     */
+    default void require(AclOperation operation, ResourceType type, String name) {
+        if (!isAllowed(operation, type, name)) {
+            throw new AuthorizationException("not allowed to principal=" + user() + ": the command needs " + operation
+                    + " on " + type.name().toLowerCase(Locale.ROOT) + "=" + name);
+        }
+    }
+
+    /**
+     * Returns an argument as the path of a file on the node.
+     *
+     * @throws AuthorizationException unless the caller is the node's own user
+     * @throws IllegalArgumentException if the path is not absolute
+     */
+    default Path file(String argument) {
+        if (context().isPresent()) {
+            throw new AuthorizationException("not allowed to principal=" + user() + ": only the node's own user may name a file");
+        }
+        Path file = Path.of(argument);
+        if (!file.isAbsolute()) {
+            throw new IllegalArgumentException("file=" + file + " must be an absolute path, because the node reads it");
+        }
+        return file;
+    }
+
+    /**
+     * Prints a line in the shell at once, unless it repeats the last one; with {@code -o json}, among the errors at the
+     * end. A route drops it. May block while the shell's client does not read.
+     */
+    void progress(String line);
+}

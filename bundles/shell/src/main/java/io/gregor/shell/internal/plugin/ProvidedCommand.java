@@ -1,0 +1,148 @@
+package io.gregor.shell.internal.plugin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gregor.api.shell.CommandCall;
+import io.gregor.api.shell.CommandProvider;
+import io.gregor.api.shell.ShellCommand;
+import io.gregor.internal.shell.Commands;
+import io.gregor.internal.shell.PluginRoutes.Invoker;
+import io.gregor.shared.text.Printable;
+import io.gregor.shell.internal.CommandPage;
+import io.gregor.shell.internal.OutputOptions;
+import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.output.Json;
+import io.gregor.shell.internal.output.Output;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.ResourceType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A command of one version of a plugin. Immutable.
+ *
+ * @param plugin the bundle's symbolic name
+ */
+record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, Method method) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ProvidedCommands.class);
+
+    ShellCommand declared() {
+        return method.getAnnotation(ShellCommand.class);
+    }
+
+    String name() {
+        return declared().name();
+    }
+
+    CommandPage page() {
+        String[] name = name().split(":", 2);
+        String example = declared().example();
+        return new CommandPage(name[0], name[1], example.isEmpty() ? name() : example, List.of(method));
+    }
+
+    /** Runs it for the console. */
+    Commands.Result respond(ShellCommand checked, Invoker user, List<String> arguments) throws InterruptedException {
+        if (checked.console() != declared().console() || checked.readOnly() != declared().readOnly()) {
+            throw new IllegalArgumentException("plugin=" + plugin + " has just been replaced: try again");
+        }
+        OutputOptions form = new OutputOptions(page(), List.copyOf(arguments));
+        String[] typed = form.others().stream().map(String::valueOf).toArray(String[]::new);
+        Output output = run(user, new PrintStream(OutputStream.nullOutputStream(), false, UTF_8), typed);
+        form.arrange(output);
+        return new Commands.Result(0, Json.of(output), String.join("\n", output.notes()));
+    }
+
+    /** Every failure is an {@link IllegalArgumentException}, with the plugin's exception as its cause. */
+    Output run(Invoker user, PrintStream progress, String... typed) throws InterruptedException {
+        ParsedArguments words = Syntax.of(page()).read(typed);
+        boolean takesFilters = CommandPage.takesFilters(method);
+        List<String> arguments = takesFilters ? List.of() : words.from(0);
+        CommandCall call = new Running(arguments, words, user, progress, new AtomicReference<>(""));
+        try {
+            Object result = Objects.requireNonNull(method.invoke(provider, call), "it has returned null");
+            return new PluginOutput(call).of(result, takesFilters ? words.from(0) : List.of());
+        } catch (ReflectiveOperationException | RuntimeException thrown) {
+            Throwable cause = unwrapped(thrown);
+            if (cause instanceof InterruptedException interrupted) {
+                throw interrupted;
+            }
+            if (isRefusal(cause)) {
+                throw new IllegalArgumentException(message(cause), cause);
+            }
+            LOGGER.warn("a command of a plugin has failed: plugin={} command={}", plugin, name(), cause);
+            // The message of an unexpected exception may quote what the user must not see.
+            String reason = user.clusterUser().isPresent() ? cause.getClass().getName() : message(cause);
+            throw new IllegalArgumentException("plugin=" + plugin + " has failed, see the node's log: " + reason, cause);
+        }
+    }
+
+    private static Throwable unwrapped(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        boolean isWrapper = thrown instanceof InvocationTargetException
+                || thrown instanceof ExecutionException
+                || thrown instanceof CompletionException;
+        return isWrapper && cause != null ? unwrapped(cause) : thrown;
+    }
+
+    private static boolean isRefusal(Throwable fault) {
+        return fault instanceof IllegalArgumentException || fault instanceof ApiException || fault instanceof ConfigException;
+    }
+
+    static String message(Throwable fault) {
+        String message = fault.getMessage();
+        return Printable.of(message != null && isRefusal(fault) ? message : fault.toString());
+    }
+
+    private record Running(
+            List<String> arguments, ParsedArguments words, Invoker invoker, PrintStream console, AtomicReference<String> shown)
+            implements CommandCall {
+        @Override
+        public List<String> options(String name) {
+            return List.copyOf(words.values(name));
+        }
+
+        @Override
+        public String user() {
+            return invoker.who();
+        }
+
+        @Override
+        public Optional<RequestContext> context() {
+            return invoker.clusterUser();
+        }
+
+        @Override
+        public boolean isAllowed(AclOperation operation, ResourceType type, String name) {
+            return invoker.isAllowed(operation, type, name, false);
+        }
+
+        @Override
+        public void require(AclOperation operation, ResourceType type, String name) {
+            if (!invoker.isAllowed(operation, type, name, true)) {
+                CommandCall.super.require(operation, type, name);
+            }
+        }
+
+        @Override
+        public void progress(String line) {
+            if (!line.equals(shown.getAndSet(line))) {
+                console.println(Printable.of(line));
+                console.flush();
+            }
+        }
+    }
+}

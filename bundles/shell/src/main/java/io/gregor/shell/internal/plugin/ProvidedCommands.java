@@ -1,0 +1,223 @@
+package io.gregor.shell.internal.plugin;
+
+import io.gregor.api.shell.CommandProvider;
+import io.gregor.api.shell.Panel;
+import io.gregor.api.shell.ShellCommand;
+import io.gregor.internal.plugin.BundleUse;
+import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.shell.Commands;
+import io.gregor.internal.shell.PluginRoutes;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.CommandPage;
+import io.gregor.shell.internal.CommandPages;
+import io.gregor.shell.internal.ProgressWaiter;
+import io.gregor.shell.internal.RegisteredCommands;
+import io.gregor.shell.internal.UsageException;
+import io.gregor.shell.internal.output.Output;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.felix.gogo.runtime.Reflective;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Function;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.ResourceType;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds the commands of each {@link CommandProvider} to those that Gogo knows. They are not registered with Gogo, which
+ * would choose among the versions of a plugin by their ranking. Shared: any thread.
+ */
+@Component(immediate = true)
+public final class ProvidedCommands implements CommandPages, PluginRoutes, BundleUse {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ProvidedCommands.class);
+
+    private final CommandPages ofGogo;
+    private final List<ProvidedCommand> all = new CopyOnWriteArrayList<>();
+    private final Map<Long, Long> runningByBundle = new ConcurrentHashMap<>();
+    private volatile Map<Long, ServingState> states = Map.of();
+
+    /** Called by Declarative Services. */
+    @Activate
+    public ProvidedCommands(BundleContext bundle) {
+        this(new RegisteredCommands(bundle));
+    }
+
+    ProvidedCommands(CommandPages ofGogo) {
+        this.ofGogo = ofGogo;
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addProvider(ServiceReference<CommandProvider> reference, CommandProvider provider) {
+        Bundle bundle = reference.getBundle();
+        if (bundle == null) {
+            return;
+        }
+        String plugin = String.valueOf(bundle.getSymbolicName());
+        try {
+            CommandProvider.commandsOf(provider.getClass()).forEach((name, method) -> {
+                if (isOfGogo(name) || named(name).anyMatch(other -> !other.plugin().equals(plugin))) {
+                    LOGGER.warn("two bundles have one command, and only one is called; rename it: plugin={} command={}", plugin, name);
+                }
+                all.add(new ProvidedCommand(plugin, bundle.getBundleId(), provider, method));
+            });
+        } catch (RuntimeException | LinkageError wrong) {
+            LOGGER.error("the commands of a plugin are not offered: plugin={} reason={}", plugin, ProvidedCommand.message(wrong));
+        }
+    }
+
+    void removeProvider(CommandProvider provider) {
+        all.removeIf(command -> command.provider() == provider);
+    }
+
+    @Override
+    public void servingStates(Map<Long, ServingState> next) {
+        states = next;
+    }
+
+    @Override
+    public long inUse(long bundleId) {
+        return runningByBundle.getOrDefault(bundleId, 0L);
+    }
+
+    private boolean isOfGogo(String name) {
+        return !ofGogo.matching(name::equalsIgnoreCase).isEmpty();
+    }
+
+    private Stream<ProvidedCommand> named(String name) {
+        return all.stream().filter(command -> command.name().equals(name));
+    }
+
+    private Stream<ProvidedCommand> serving(Predicate<String> isWanted) {
+        return all.stream().map(ProvidedCommand::name).filter(isWanted).distinct().sorted().flatMap(name -> find(name).stream());
+    }
+
+    /** Reads again if a replacement has come in between, because each half of it alone may show no version. */
+    private Optional<ProvidedCommand> find(String name) {
+        Map<Long, ServingState> now = states;
+        Map<String, Map<Long, ProvidedCommand>> byPlugin = new TreeMap<>();
+        named(name).forEach(command ->
+                byPlugin.computeIfAbsent(command.plugin(), plugin -> new HashMap<>()).putIfAbsent(command.bundleId(), command));
+        if (!now.equals(states)) {
+            return find(name);
+        }
+        return byPlugin.values().stream()
+                .flatMap(versions -> ServingState.serving(versions.keySet(), now).map(versions::get).stream())
+                .findFirst()
+                .filter(command -> !isOfGogo(name));
+    }
+
+    private interface Use<T> {
+        T of(ProvidedCommand command) throws InterruptedException;
+    }
+
+    /** Counts first and checks again, so that the deployer cannot stop the version in between. */
+    private <T> T use(String name, Use<T> use) throws InterruptedException {
+        while (true) {
+            ProvidedCommand command = find(name)
+                    .orElseThrow(() -> new IllegalArgumentException("command=" + name + " has left with its plugin"));
+            runningByBundle.merge(command.bundleId(), 1L, Long::sum);
+            try {
+                if (find(name).equals(Optional.of(command))) {
+                    return use.of(command);
+                }
+            } finally {
+                runningByBundle.computeIfPresent(command.bundleId(), (id, count) -> count == 1 ? null : count - 1);
+            }
+        }
+    }
+
+    @Override
+    public List<CommandPage> matching(Predicate<String> isWanted) {
+        return Stream.concat(ofGogo.matching(isWanted).stream(), serving(isWanted).map(ProvidedCommand::page)).toList();
+    }
+
+    @Override
+    public Map<String, Function> ofPlugins() {
+        return serving(name -> true).collect(Collectors.toMap(ProvidedCommand::name, one -> new InShell(one.name())));
+    }
+
+    @Override
+    public List<String> suggest(String name, String argument) {
+        try {
+            return find(name).map(command -> List.copyOf(command.provider().suggest(name, argument))).orElse(List.of());
+        } catch (RuntimeException | LinkageError ofPlugin) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public List<PluginRoutes.Offered> offered() {
+        return serving(name -> true)
+                .filter(command -> command.declared().console() != ShellCommand.Access.NONE)
+                .map(command -> new PluginRoutes.Offered(command.declared(), command.method().getAnnotation(Panel.class)))
+                .toList();
+    }
+
+    @Override
+    public Commands.Result run(ShellCommand checked, PluginRoutes.Invoker user, List<String> arguments) {
+        try {
+            return use(checked.name(), command -> command.respond(checked, user, arguments));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return new Commands.Result(1, "", "the console stops");
+        } catch (IllegalArgumentException failed) {
+            int status = failed instanceof UsageException ? 2 : 1;
+            return new Commands.Result(
+                    failed.getCause() instanceof AuthorizationException ? DENIED : status, "", ProvidedCommand.message(failed));
+        }
+    }
+
+    /** A command as Gogo calls it. Immutable. */
+    public final class InShell implements Function {
+        private final String name;
+
+        private InShell(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public Object execute(CommandSession session, List<Object> arguments) throws Exception {
+            return Reflective.invoke(session, this, "parseAndCall", arguments);
+        }
+
+        /** Called by Gogo, which converts the values of a command line to words. */
+        public Output parseAndCall(CommandSession session, String... typed) throws InterruptedException {
+            Caller caller = Caller.of(session);
+            if (!caller.isOwnUser()) {
+                throw new IllegalArgumentException("command=" + name + " is not Gregor's on this node; run it in the shell");
+            }
+            return use(name, command -> command.run(new OwnUser(caller.user()), ProgressWaiter.console(session), typed));
+        }
+    }
+
+    private record OwnUser(String who) implements PluginRoutes.Invoker {
+        @Override
+        public Optional<RequestContext> clusterUser() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
+            return true;
+        }
+    }
+}
