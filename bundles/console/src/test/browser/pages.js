@@ -80,6 +80,15 @@ function exampleJar(name) {
   return join(folder, readdirSync(folder).find(file => /^example-.*(SNAPSHOT|\d)\.jar$/.test(file)));
 }
 
+function deployChecks() {
+  const bundles = join(process.env.GREGOR_DIST, 'bundles');
+  const jars = readdirSync(bundles, {recursive: true}).filter(file => /\/(api|engine)-.*jar$/.test(file)).map(file => join(bundles, file));
+  const [classes, jar] = [join(node.home, 'checks'), join(node.home, 'checks.jar')];
+  execFileSync('javac', ['-proc:none', '-cp', jars.join(':'), '-d', classes, 'plugin/Checks.java'], {stdio: 'pipe'});
+  execFileSync('jar', ['--create', '--file', jar, '--manifest', 'plugin/MANIFEST.MF', 'plugin/checks.xml', '-C', classes, '.']);
+  copyFileSync(jar, join(node.home, 'deploy/checks.jar'));
+}
+
 test('a stranger sees only that the node is well', async () => {
   await page.goto(`${node.origin}/console`);
   await sees(page, 'The node is ready');
@@ -215,6 +224,43 @@ test('plugins are shown live, refused and on trial', async () => {
   await press(page, 'Keep');
   await apply('kept: ');
   await sees(page.locator('.version.live'), '0.2.0');
+});
+
+test('the panels of a plugin appear, draw its numbers, keep its markup as text, and go with it', async () => {
+  const markup = '<img src=x onerror=alert(5)>';
+  const checks = panel(`Checks ${markup}`);
+  deployChecks();
+  await sees(checks, `note ${markup}`);
+  await sees(checks.locator('.legend.line1'), /^[1-9].*\/s$/);
+  await sees(panel('Plan').locator('dt'), markup);
+  await sees(panel('Plan'), '8 MB');
+  const widths = await panel('Plan').locator('.bar span').evaluateAll(bars => bars.map(bar => bar.style.width));
+  assert.deepEqual(widths, ['100%', '62.5%', '25%', '62.5%']);
+
+  await press(checks, 'Set');
+  await sees(dialog(), `help ${markup}`);
+  await dialog().getByLabel('CLIENT').fill(SCRIPT);
+  await dialog().getByLabel('--mode').fill('reject');
+  await press(dialog(), 'Dry run');
+  await sees(dialog().getByRole('table'), SCRIPT);
+  await look('panel-form');
+  assert.doesNotMatch(await node.shell('check:list'), /script/);
+  await apply(`is set: ${SCRIPT}`);
+  await sees(checks.getByRole('row').filter({hasText: SCRIPT}), 'reject');
+  await look('panels');
+  assert.equal(await page.locator(':is(main, dialog) :is(script, img, [onclick])').count(), 0);
+
+  const bob = await newTab();
+  await bob.goto(`${node.origin}/console/#plugins`);
+  await bob.getByLabel('User').fill('bob');
+  await bob.getByLabel('Password').fill('bob-secret');
+  await bob.keyboard.press('Enter');
+  await sees(panel('Plan', bob), 'User:bob');
+  assert.doesNotMatch(await bob.locator('main').textContent(), /Checks|orders/);
+  await bob.close();
+
+  await node.shell('plugin:remove com.example.checks');
+  await checks.waitFor({state: 'detached'});
 });
 
 test('the cluster shows its node, a group with lag and a script as its name, and a certificate that ends', async () => {

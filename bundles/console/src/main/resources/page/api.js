@@ -37,6 +37,9 @@ export async function resume() {
   if (sessionStorage.getItem(KEY)) session = await request('GET', 'session').catch(() => undefined);
 }
 
+/** Returns the session with the commands and panels of this moment, which change with the plugins. */
+export const refresh = async () => Object.assign(session ?? {}, await request('GET', 'session'));
+
 export const logOut = () => request('DELETE', 'session').then(forget, forget);
 
 export const may = command => session.commands.includes(command);

@@ -10,12 +10,13 @@ import {differences} from './parts.js';
  *
  * title: of the form. fields: its inputs, {name, label, value, example, choices, optional}.
  * words: the command, or a function from the values of the fields to it. dryRun: false if it has no --dry-run.
+ * draw: shows a result that is more than a message.
  */
-export function commandButton(label, {title = label, about, fields = [], words, dryRun = true, danger}) {
+export function commandButton(label, {title = label, about, fields = [], words, dryRun = true, danger, draw}) {
   const wordsOf = typeof words === 'function' ? words : () => words;
   const example = wordsOf(Object.fromEntries(fields.map(field => [field.name, placeholder(field)])));
   return may(example[0]) && h('button',
-    {class: danger && 'danger', title: commandLine(example), onclick: () => open({title, about, fields, wordsOf, dryRun, danger})},
+    {class: danger && 'danger', title: commandLine(example), onclick: () => open({title, about, fields, wordsOf, dryRun, danger, draw})},
     label);
 }
 
@@ -25,7 +26,7 @@ const input = field => h('label', h('span', field.label), field.choices
   ? h('select', {name: field.name}, field.choices.map(choice => h('option', choice)))
   : h('input', {name: field.name, value: field.value, placeholder: field.example, required: !field.optional, spellcheck: 'false'}));
 
-function open({title, about, fields, wordsOf, dryRun, danger}) {
+function open({title, about, fields, wordsOf, dryRun, danger, draw}) {
   const dialog = document.getElementById('command');
   const form = h('form', {autocomplete: 'off'});
   let outcome = {};
@@ -39,7 +40,7 @@ function open({title, about, fields, wordsOf, dryRun, danger}) {
       about && h('p.note', about),
       fields.map(input),
       h('pre.shell', 'gregor shell ' + commandLine(words())),
-      h('div.outcome', {role: 'status'}, report(outcome)),
+      h('div.outcome', {role: 'status'}, report(outcome, draw)),
       h('div.tools',
         dryRun && h('button', {value: 'dry', disabled: isOver}, 'Dry run'),
         h('button.primary', {class: danger && 'danger', disabled: isOver}, 'Apply'),
@@ -60,8 +61,9 @@ function open({title, about, fields, wordsOf, dryRun, danger}) {
   dialog.showModal();
 }
 
-function report({running, error, result}) {
+function report({running, error, result}, draw) {
   if (running) return h('p.note', 'Running… It goes on if you close this.');
   if (error) return h('p.problem', error);
+  if (result && draw && String(Object.keys(result)) !== 'message') return draw(result);
   return result && [result.changes?.length > 0 && differences(result.changes), h('p.done', result.message)];
 }

@@ -57,9 +57,9 @@ export class View {
     return source;
   }
 
-  /** Loads into a source at once, after each pause and after a change, but never while the tab is hidden. */
+  /** Loads into a source at once, after each pause and after a change, but never while the tab is hidden. Ends with `isEnded`. */
   async poll(source, everyMs, load) {
-    while (!this.#open.signal.aborted) {
+    while (!this.#open.signal.aborted && !source.isEnded) {
       const waiting = new AbortController();
       const signal = AbortSignal.any([waiting.signal, this.#open.signal]);
       const woken = new Promise(wake => {

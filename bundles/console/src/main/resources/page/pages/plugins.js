@@ -1,8 +1,9 @@
-// Plugins by name, a version on trial beside the one that it would replace.
+// The panels of plugins, then the plugins by name, a version on trial beside the one that it would replace.
 
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {bytes, count, duration, ms, time} from '../format.js';
+import {pluginPanels} from '../panels.js';
 import {badge, bar, empty, panel, table} from '../parts.js';
 
 const ORDER = ['live', 'trial', 'waiting', 'leaving', 'behind', 'broken'];
@@ -52,7 +53,9 @@ export default function plugins(view) {
       {title: '', cell: reset},
     ],
   });
+  const drawPanels = pluginPanels(view);
   view.show(() => [
+    drawPanels(),
     panel('Plugins', source, rows => rows.length
       ? [...Map.groupBy(rows, row => row.name)].map(([name, versions]) => plugin(name, versions))
       : empty('No plugin is deployed. Copy a jar into the node’s folder deploy/, and it appears here.'), tryJar()),

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A shell command that may run over HTTP. What is not in {@link #ALL} is refused, for everybody. Immutable.
+ * A shell command that may run over HTTP. What is neither in {@link #ALL} nor offered by a plugin is refused. Immutable.
  *
  * @param isChange whether it changes something, and so takes POST instead of GET
  * @param options the options that it may be given

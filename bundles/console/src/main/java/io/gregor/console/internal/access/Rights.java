@@ -1,9 +1,11 @@
 package io.gregor.console.internal.access;
 
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.shell.PluginRoutes;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
@@ -16,7 +18,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the authorizer about the user of one HTTP request. Owned by the thread of that request. */
-public final class Rights {
+public final class Rights implements PluginRoutes.Invoker {
     private static final String CONSOLE = "console";
 
     private final User user;
@@ -64,9 +66,16 @@ public final class Rights {
         return seesAll() || isAllowed(AclOperation.DESCRIBE, ResourceType.GROUP, id, false);
     }
 
-    private boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
-        return authorization != null && authorization.isAllowed(context(), operation, type, name, false, isLogged);
-    }
+    @Override
+public String who() { return user.who(); }
+
+@Override
+public Optional<RequestContext> clusterUser() { return user.isOwner() ? Optional.empty() : Optional.of(context()); }
+
+@Override
+public boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
+return user.isOwner() || (authorization != null && authorization.isAllowed(context(), operation, type, name, false, isLogged));
+}
 
     private RequestContext context() {
         return new RequestContext(

@@ -5,6 +5,7 @@ import io.gregor.console.internal.flow.Flow;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.shell.Commands;
+import io.gregor.internal.shell.PluginRoutes;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -15,10 +16,11 @@ import java.util.function.Supplier;
  * @param config the settings in effect
  * @param flows the flow of a role, with the points after a time
  * @param commands empty while the shell's bundle does not run
+ * @param plugins likewise
  */
 public record Backend(
         Supplier<NodeConfig> config,
         Readiness readiness,
         Users users,
         BiFunction<String, Long, Optional<Flow>> flows,
-        Supplier<Optional<Commands>> commands) {}
+        Supplier<Optional<Commands>> commands, Supplier<Optional<PluginRoutes>> plugins) {}

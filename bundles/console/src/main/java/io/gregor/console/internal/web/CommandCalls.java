@@ -11,6 +11,7 @@ import io.gregor.console.internal.access.Users;
 import io.gregor.console.internal.access.VisibleRows;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
+import io.gregor.internal.shell.PluginRoutes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -54,12 +56,18 @@ final class CommandCalls {
                     ? largeTable(command, arguments, rights)
                     : visible(execute(command, arguments, rights), rights);
         }
-        Errors outcome = Errors.INVALID_REQUEST;
-        try {
-            List<String> arguments = arguments(call.body());
-            check(command, arguments, rights);
-            Reply reply = all(execute(command, arguments, rights));
-            outcome = Errors.NONE;
+        return audited(command, call, rights, arguments -> {
+check(command, arguments, rights);
+return all(execute(command, arguments, rights));
+});
+}
+
+/** Makes a change with the arguments of the body, and writes its outcome to the audit log. */
+static Reply audited(AllowedCommand command, Call call, Rights rights, Function<List<String>, Reply> change) throws IOException {
+Errors outcome = Errors.INVALID_REQUEST;
+try {
+Reply reply = change.apply(arguments(call.body()));
+outcome = Errors.NONE;
             return reply;
         } catch (Refusal refusal) {
             outcome = refusal.status() == Refusal.FORBIDDEN ? Errors.CLUSTER_AUTHORIZATION_FAILED : outcome;
@@ -140,12 +148,19 @@ final class CommandCalls {
             }
         };
         Commands.Result result = commands.get()
-                .orElseThrow(() -> new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops"))
+                .orElseThrow(CommandCalls::noShell)
                 .run(rights.user().who(), SOURCE, words, rights::seesGroup, check);
         if (!refusals.isEmpty()) {
             throw refusals.get(0);
         }
-        if (result.status() != 0) {
+        return succeeded(result);
+}
+
+static Refusal noShell() { return new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops"); }
+
+static Commands.Result succeeded(Commands.Result result) {
+if (result.status() == PluginRoutes.DENIED) { throw new Refusal(Refusal.FORBIDDEN, result.errors()); }
+if (result.status() != 0) {
             throw new Refusal(
                     result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED,
                     result.errors().strip());
@@ -153,7 +168,7 @@ final class CommandCalls {
         return result;
     }
 
-    private static Reply all(Commands.Result result) {
+    static Reply all(Commands.Result result) {
         return new Reply(
                 new RawValue(result.output().strip()), result.errors().lines().toList());
     }

@@ -11,6 +11,7 @@ import io.gregor.console.internal.access.User;
 import io.gregor.console.internal.access.Users;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.shell.PluginRoutes;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -30,8 +31,10 @@ final class Logins {
     private final Users users;
     private final Supplier<NodeConfig> config;
     private final Supplier<Guards> guards;
+private final PluginCalls plugins;
 
-    Logins(Backend backend, Supplier<Guards> guards) {
+    Logins(Backend backend, Supplier<Guards> guards, PluginCalls plugins) {
+this.plugins = plugins;
         this.users = backend.users();
         this.config = backend.config();
         this.guards = guards;
@@ -116,6 +119,8 @@ final class Logins {
         AllowedCommand.ALL.stream()
                 .filter(command -> held.contains(command.need()))
                 .forEach(command -> commands.add(command.name()));
-        return session;
+        List<PluginRoutes.Offered> ofPlugins = plugins.offeredTo(rights);
+ofPlugins.forEach(one -> commands.add(one.command().name()));
+return session.putPOJO("panels", PluginCalls.panels(ofPlugins));
     }
 }

@@ -5,16 +5,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.console.internal.access.AllowedCommand;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The description of the API: {@code openapi.json}, and a path for each allowed command. Immutable. */
 final class OpenApi {
     private OpenApi() {}
 
-    static JsonNode description() throws IOException {
+    static JsonNode description(List<AllowedCommand> ofPlugins) throws IOException {
         try (InputStream file = OpenApi.class.getResourceAsStream("/openapi.json")) {
             JsonNode description = Call.JSON.readTree(file);
-            AllowedCommand.ALL.forEach(command -> add(command, description.withObjectProperty("paths")));
+            Stream.concat(AllowedCommand.ALL.stream(), ofPlugins.stream()).forEach(command -> add(command, description.withObjectProperty("paths")));
             return description;
         }
     }

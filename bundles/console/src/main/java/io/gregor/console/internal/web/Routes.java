@@ -5,8 +5,11 @@ import io.gregor.console.internal.access.AllowedCommand;
 import io.gregor.console.internal.access.Need;
 import io.gregor.console.internal.flow.Flow;
 import io.gregor.internal.node.Readiness;
+import io.gregor.internal.shell.PluginRoutes;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +27,7 @@ public final class Routes {
     private final Backend backend;
     private final Supplier<Guards> guards;
     private final Logins logins;
+private final PluginCalls plugins;
     private final Map<Route, Responder> responders = new LinkedHashMap<>();
 
     record Route(String method, String path) {}
@@ -40,9 +44,10 @@ public final class Routes {
     Routes(Backend backend, Supplier<Guards> guards) {
         this.backend = backend;
         this.guards = guards;
-        this.logins = new Logins(backend, guards);
+        this.plugins = new PluginCalls(backend.plugins());
+this.logins = new Logins(backend, guards, plugins);
         add("GET", "/status", this::status);
-        add("GET", "/openapi.json", call -> OpenApi.description());
+        add("GET", "/openapi.json", this::description);
         add("POST", "/session", logins::begin);
         add("GET", "/session", logins::show);
         add("DELETE", "/session", logins::end);
@@ -85,11 +90,13 @@ public final class Routes {
     }
 
     private Responder responder(Call call) {
-        Responder found = responders.get(new Route(call.method(), call.path()));
+        Route wanted = new Route(call.method(), call.path());
+Map<Route, Responder> known = responders.containsKey(wanted) ? responders : withPlugins();
+Responder found = known.get(wanted);
         if (found != null) {
             return found;
         }
-        Set<String> methods = all().stream()
+        Set<String> methods = known.keySet().stream()
                 .filter(route -> route.path().equals(call.path()))
                 .map(Route::method)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -100,7 +107,22 @@ public final class Routes {
         throw new Refusal(Refusal.WRONG_METHOD, "use " + String.join(" or ", methods));
     }
 
-    private Object status(Call call) {
+    private Map<Route, Responder> withPlugins() {
+Map<Route, Responder> known = new HashMap<>(responders);
+for (PluginRoutes.Offered one : plugins.offered()) {
+known.put(routeOf(PluginCalls.allowed(one)), call -> plugins.run(one, call, logins.rights(call)));
+}
+return known;
+}
+
+/** Has the routes of plugins only for a user who may call them. */
+private Object description(Call call) throws IOException {
+boolean hasSession = guards.get().takesSecrets(call.isPrivate()) && backend.users().sessions().find(call.sessionKey()).isPresent();
+List<PluginRoutes.Offered> offered = hasSession ? plugins.offeredTo(logins.rights(call)) : List.of();
+return OpenApi.description(offered.stream().map(PluginCalls::allowed).toList());
+}
+
+private Object status(Call call) {
         Readiness.State state = backend.readiness().state();
         boolean takesSecrets = guards.get().takesSecrets(call.isPrivate());
         return new Status(

@@ -14,13 +14,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OpenApiTest {
-    private final JsonNode description = OpenApi.description();
+    private final JsonNode description = OpenApi.description(List.of());
 
     OpenApiTest() throws IOException {}
 
@@ -32,7 +33,7 @@ class OpenApiTest {
                 .forEachEntry((path, operations) -> operations.forEachEntry(
                         (method, operation) -> described.add(new Routes.Route(method.toUpperCase(Locale.ROOT), path))));
 
-        Routes routes = new Routes(new Backend(null, null, null, null, null), () -> new Guards(Set.of(), false));
+        Routes routes = new Routes(new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of(), false));
 
         assertThat(described).containsExactlyInAnyOrderElementsOf(routes.all());
     }

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A browser on another machine, without TLS. */
 class RemoteClientTest {
     private final Routes routes =
-            new Routes(new Backend(null, null, null, null, null), () -> new Guards(Set.of("node"), false));
+            new Routes(new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of("node"), false));
 
     @Test
     void canNeitherLogInNorUseASession() throws IOException {
