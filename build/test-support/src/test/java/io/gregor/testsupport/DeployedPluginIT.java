@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.testsupport.docs.Refusals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,37 @@ class DeployedPluginIT {
     }
 
     @Test
+void metricIsReadAndSurvivesAReplacement(@TempDir Path classes) throws IOException {
+String file = Refusals.class.getName().replace('.', '/') + ".class";
+Files.createDirectories(classes.resolve(file).getParent());
+Files.copy(Path.of("target/test-classes", file), classes.resolve(file));
+Files.writeString(Files.createDirectories(classes.resolve("META-INF")).resolve("MANIFEST.MF"),
+                """
+                Manifest-Version: 1.0
+                Bundle-ManifestVersion: 2
+                Bundle-SymbolicName: refusals
+                Import-Package: io.gregor.api.metrics,io.gregor.api.shell
+                Service-Component: refusals.xml
+                """);
+Files.writeString(classes.resolve("refusals.xml"),
+                """
+                <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="refusals" init="1">
+                  <service><provide interface="io.gregor.api.shell.CommandProvider"/></service>
+                  <reference name="metrics" interface="io.gregor.api.metrics.PluginMetrics" parameter="0"/>
+                  <implementation class="io.gregor.testsupport.docs.Refusals"/>
+                </scr:component>
+                """);
+
+for (String topic : List.of("orders", "a,b=*")) {
+NODE.deploy(classes);
+assertThat(NODE.shell("refusal:add '" + topic + "'").output()).contains("counted");
+assertThat(NODE.metric("refused_records", "topic=" + topic)).isEqualTo(1);
+}
+
+assertThat(NODE.metric("refused_records")).isEqualTo(2);
+}
+
+@Test
     void brokenPluginFailsTheTestWithItsReason(@TempDir Path classes) throws IOException {
         Files.createDirectories(classes.resolve("META-INF"));
         Files.writeString(
