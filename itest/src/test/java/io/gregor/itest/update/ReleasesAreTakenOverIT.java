@@ -10,6 +10,7 @@ import io.gregor.itest.load.Load;
 import io.gregor.itest.load.MixedLoad;
 import io.gregor.itest.load.RealClients;
 import io.gregor.itest.plugins.RebuiltBundle;
+import io.gregor.itest.plugins.TallyPlugin;
 import io.gregor.itest.security.SecuredNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,8 @@ class ReleasesAreTakenOverIT {
             throws Exception {
         GregorProcess node = secured.process();
         int installed = bundles(node).size();
+TallyPlugin tally = TallyPlugin.deploy(node);
+String component = tally.answering();
         try (NodeJmx jmx = NodeJmx.attach(node);
                 MixedLoad load = MixedLoad.start(secured);
                 RealClients clients = RealClients.start(node)) {
@@ -91,7 +94,10 @@ class ReleasesAreTakenOverIT {
                     state.assertHolds();
                     state.change();
                 }
-                load.during("undo", () -> succeed(node, "update:undo --for 500ms"));
+                succeed(node, "tally:add updates");
+assertThat(tally.answering()).as("the plugin's component, which stays active").isEqualTo(component);
+assertThat(jmx.number("io.gregor:type=PluginCounter,plugin=com.example.tally,name=tally,topic=updates", "Count")).isEqualTo(i + 1);
+load.during("undo", () -> succeed(node, "update:undo --for 500ms"));
                 stateful.awaitProgress();
                 first = first == null && TIMES > 1 ? Footprint.of(node, jmx) : first;
             }
