@@ -32,6 +32,10 @@
       <groupId>org.osgi</groupId>
       <artifactId>osgi.core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- The contracts of the api's interfaces are tests, which those who implement them extend. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

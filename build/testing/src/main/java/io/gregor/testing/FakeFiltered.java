@@ -1,6 +1,10 @@
 package io.gregor.testing;
 
+import io.gregor.api.Suspendable;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <B> the class of parsed bodies
  */
-abstract class FakeFiltered<B> extends FakeExchange<B> {
+abstract class FakeFiltered<B> extends FakeExchange<B> implements Suspendable {
+    final FakeSuspension suspension = new FakeSuspension();
     private boolean isReplaced;
 
     FakeFiltered(RequestContext context, @Nullable B body, @Nullable ByteBuffer bytes) {
@@ -26,6 +31,26 @@ abstract class FakeFiltered<B> extends FakeExchange<B> {
         bodyBytes();
         putBytes(other);
         isReplaced = true;
+    }
+
+    /** Records what the filter waits for. The callback runs only in {@link #resume}. */
+    @Override
+    public final <T> void suspend(CompletionStage<T> result, Duration timeout, Consumer<? super T> then) {
+        suspension.begin(result, timeout, then);
+    }
+
+    /** Whether the filter has suspended, and its callback has not run yet. */
+    public final boolean isSuspended() {
+        return suspension.isWaiting();
+    }
+
+    /**
+     * Waits for the filter's results and runs its callbacks on this thread, until it no longer suspends.
+     *
+     * @throws java.util.concurrent.CompletionException if a result fails or is late; a node then applies {@code filter_fails}
+     */
+    public final void resume() {
+        suspension.resume(Runnable::run);
     }
 
     final void replace(B other) {

@@ -38,16 +38,19 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
 
     /** Whether the filter let the request pass unchanged. */
     public boolean hasPassed() {
+        suspension.checkEnded();
         return !isReplaced() && answer == null && refusal == null;
     }
 
     /** The filter's response, as an {@code AbstractResponse} or a {@code ByteBuffer}; null if it did not respond. */
     public @Nullable Object answer() {
+        suspension.checkEnded();
         return answer;
     }
 
     /** The error with which the filter refused the request; null if it did not refuse. */
     public @Nullable Errors refusal() {
+        suspension.checkEnded();
         return refusal;
     }
 

@@ -33,11 +33,13 @@ public final class FakeFilteredResponse extends FakeFiltered<AbstractResponse> i
 
     /** Whether the filter let the response pass unchanged. */
     public boolean hasPassed() {
+        suspension.checkEnded();
         return !isReplaced() && refusal == null;
     }
 
     /** The error with which the filter replaced the response; null if it did not refuse. */
     public @Nullable Errors refusal() {
+        suspension.checkEnded();
         return refusal;
     }
 

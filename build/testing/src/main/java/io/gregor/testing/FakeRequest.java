@@ -94,7 +94,7 @@ public final class FakeRequest extends FakeExchange<AbstractRequest> implements 
         return context(header, listener, KafkaPrincipal.ANONYMOUS, SecurityProtocol.PLAINTEXT);
     }
 
-    private static RequestContext context(
+    static RequestContext context(
             RequestHeader header, String listener, KafkaPrincipal who, SecurityProtocol protocol) {
         return new RequestContext(
                 header,

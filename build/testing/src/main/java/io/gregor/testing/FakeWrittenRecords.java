@@ -1,0 +1,89 @@
+package io.gregor.testing;
+
+import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.records.WrittenRecords;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** A producer's batch for unit tests of record filters. It records what the filter does. Owned by the test's thread. */
+public final class FakeWrittenRecords extends FakeRecords<FakeWrittenRecords> implements WrittenRecords {
+    private final Map<Integer, String> reasons = new TreeMap<>();
+    private long producerId = -1;
+    private short producerEpoch = -1;
+    private int baseSequence = -1;
+    private boolean isTransactional;
+
+    private FakeWrittenRecords(String topic) {
+        super(topic);
+    }
+
+    /** Creates the batch of an anonymous producer without idempotence, for a topic without settings. */
+    public static FakeWrittenRecords of(String topic, @Nullable String... values) {
+        return new FakeWrittenRecords(topic).add(values);
+    }
+
+    /** Makes the producer idempotent. The first record has the given sequence number. */
+    public FakeWrittenRecords producer(long id, int epoch, int sequence) {
+        producerId = id;
+        producerEpoch = (short) epoch;
+        baseSequence = sequence;
+        return this;
+    }
+
+    /** Makes the batch part of a transaction, and the producer idempotent if it is not. */
+    public FakeWrittenRecords transactional() {
+        isTransactional = true;
+        return producerId < 0 ? producer(0, 0, 0) : this;
+    }
+
+    /** The reason of each record that the filter has refused, by its index. */
+    public Map<Integer, String> reasons() {
+        suspension.checkEnded();
+        return Collections.unmodifiableMap(reasons);
+    }
+
+    @Override
+    public void refuse(FilteredRecord record, String reason) {
+        reasons.putIfAbsent(indexOf(record), reason);
+        refuse(Errors.INVALID_RECORD, reason);
+    }
+
+    @Override
+    public long producerId() {
+        return producerId;
+    }
+
+    @Override
+    public short producerEpoch() {
+        return producerEpoch;
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return isTransactional;
+    }
+
+    @Override
+    FakeWrittenRecords self() {
+        return this;
+    }
+
+    @Override
+    ApiKeys api() {
+        return ApiKeys.PRODUCE;
+    }
+
+    @Override
+    boolean isLeftOut(int index) {
+        return reasons.containsKey(index);
+    }
+
+    @Override
+    int baseSequence() {
+        return baseSequence;
+    }
+}
