@@ -2,6 +2,7 @@ package io.gregor.share.internal;
 
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,9 +11,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.share.LogReader;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
@@ -20,8 +24,11 @@ import org.apache.kafka.storage.internals.log.FetchDataInfo;
 import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogReadResult;
 
-/** Reads the records that Kafka's dead-letter queue manager copies. Shared: any thread. */
-record DeadLetterReads(Replicas replicas, Time time) implements LogReader {
+/**
+ * Reads the records that Kafka's dead-letter queue manager copies. A copy would pass no record filter, so the dead
+ * letters of a guarded topic have only their headers. Shared: any thread.
+ */
+record DeadLetterReads(Replicas replicas, Supplier<MetadataImage> image, Time time) implements LogReader {
     @Override
     public CompletableFuture<LinkedHashMap<TopicIdPartition, LogReadResult>> readAsync(
             FetchParams params,
@@ -63,6 +70,12 @@ record DeadLetterReads(Replicas replicas, Time time) implements LogReader {
     }
 
     private LogReadResult result(PartitionFetch requested, FetchPartitionData read) {
+        Set<String> keys = PluginTopicConfigs.of(
+                        image.get(), requested.partition().topic())
+                .keySet();
+        if (!PluginTopicConfigs.filterNames(keys).isEmpty()) {
+            return new LogReadResult(Errors.POLICY_VIOLATION);
+        }
         LogOffsetMetadata position = new LogOffsetMetadata(requested.request().fetchOffset);
         return new LogReadResult(
                 new FetchDataInfo(position, read.records, false, read.abortedTransactions),

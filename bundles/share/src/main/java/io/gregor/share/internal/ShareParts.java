@@ -14,6 +14,7 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
+import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.common.ShareVersion;
 import org.apache.kafka.server.network.ConnectionDisconnectListener;
@@ -120,7 +121,8 @@ public final class ShareParts implements AutoCloseable {
                     time,
                     services.timer(),
                     metrics,
-                    new DeadLetterReads(services.replicas(), time));
+                    new DeadLetterReads(
+                            services.replicas(), ((KRaftMetadataCache) services.metadata())::currentImage, time));
         }
         if (name.isEmpty() || name.equals(NoOpShareGroupDLQManager.class.getName())) {
             return new NoOpShareGroupDLQManager();

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
 
 /**
  * Which record filters each topic has and needs, for one metadata image and one set of filters. Shared: any thread. Its
@@ -23,7 +25,7 @@ final class FilteredTopics {
 
     private final MetadataImage image;
     private final List<Stage> stages;
-    private final Map<String, Map<String, String>> pluginConfigs;
+    private final Map<Uuid, Map<String, String>> pluginConfigs;
     private final Map<String, Selection> selections = new ConcurrentHashMap<>();
     private final Map<Use, AbstractConfig> settings = new ConcurrentHashMap<>();
 
@@ -37,7 +39,7 @@ final class FilteredTopics {
 
     private record Use(BoundFilter filter, String topic) {}
 
-    private FilteredTopics(MetadataImage image, List<Stage> stages, Map<String, Map<String, String>> pluginConfigs) {
+    private FilteredTopics(MetadataImage image, List<Stage> stages, Map<Uuid, Map<String, String>> pluginConfigs) {
         this.image = image;
         this.stages = stages;
         this.pluginConfigs = pluginConfigs;
@@ -49,7 +51,8 @@ final class FilteredTopics {
         if (now.configs() == image.configs() && now.topics() == image.topics() && used == stages) {
             return this;
         }
-        FilteredTopics next = new FilteredTopics(now, used, PluginTopicConfigs.byTopic(now));
+        FilteredTopics next = new FilteredTopics(
+                now, used, now.configs() == image.configs() ? pluginConfigs : PluginTopicConfigs.byId(now));
         settings.forEach((use, parsed) -> {
             if (use.filter().isUsed()
                     && next.exists(use.topic())
@@ -80,9 +83,13 @@ final class FilteredTopics {
         return image.topics().getTopic(topic) != null;
     }
 
+    private Map<String, String> ofPlugins(String name) {
+        TopicImage topic = image.topics().getTopic(name);
+        return topic == null ? Map.of() : pluginConfigs.getOrDefault(topic.id(), Map.of());
+    }
+
     private Selection select(String topic) {
-        Set<String> needed = PluginTopicConfigs.filterNames(
-                pluginConfigs.getOrDefault(topic, Map.of()).keySet());
+        Set<String> needed = PluginTopicConfigs.filterNames(ofPlugins(topic).keySet());
         return new Selection(
                 stages.stream()
                         .filter(stage ->
@@ -109,11 +116,9 @@ final class FilteredTopics {
         Map<String, String> texts = new HashMap<>(
                 image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, use.topic())));
         String name = use.filter().settings().name();
-        pluginConfigs.getOrDefault(use.topic(), Map.of()).forEach((key, value) -> {
+        ofPlugins(use.topic()).forEach((key, value) -> {
             if (key.startsWith(name + ".", key.indexOf('.') + 1)) {
                 texts.put(key, value);
-            } else {
-                texts.remove(key);
             }
         });
         return texts;

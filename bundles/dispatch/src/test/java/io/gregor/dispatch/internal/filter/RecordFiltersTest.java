@@ -13,6 +13,7 @@ import io.gregor.dispatch.internal.Frames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.testing.FakeReference;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -29,10 +30,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -276,14 +275,11 @@ class RecordFiltersTest {
 
     private void set(String topic, String key, String value) {
         MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
-        if (image.topics().getTopic(topic) == null) {
-            delta.replay(new TopicRecord().setName(topic).setTopicId(Uuid.randomUuid()));
+        Uuid id = new Uuid(1, topic.hashCode());
+        if (image.topics().getTopic(id) == null) {
+            delta.replay(new TopicRecord().setName(topic).setTopicId(id));
         }
-        delta.replay(new ConfigRecord()
-                .setResourceType(ConfigResource.Type.TOPIC.id())
-                .setResourceName(topic)
-                .setName(key)
-                .setValue(value));
+        delta.replay(PluginTopicConfigs.record(id, key, value).message());
         image = delta.apply(MetadataProvenance.EMPTY);
     }
 

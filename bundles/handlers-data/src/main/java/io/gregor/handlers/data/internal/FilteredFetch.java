@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
@@ -79,12 +80,27 @@ public final class FilteredFetch {
             for (int i = 0; i < filtered.size(); i++) {
                 results.set(places.get(i), result(read.get(places.get(i)), filtered.get(i)));
             }
-            if (hasRefusals && results.stream().allMatch(one -> one.records.sizeInBytes() == 0)) {
+            if (wouldSpin(results, !batches.isEmpty())) {
                 used.afterBackoff(() -> done.accept(results));
             } else {
                 done.accept(results);
             }
         }));
+    }
+
+    /** Whether the consumer gets no further, and asks again at once. */
+    private boolean wouldSpin(List<FetchPartitionData> results, boolean hasRead) {
+        return (hasRefusals || hasRead) && results.stream().noneMatch(one -> advances(one.records));
+    }
+
+    /** kafka-python 2.0.2 ignores the end of an empty batch if that is offset 0. */
+    private static boolean advances(Records records) {
+        if (!(records instanceof MemoryRecords)) {
+            return records.sizeInBytes() > 0;
+        }
+        return records.lastBatch()
+                .filter(last -> last.lastOffset() > 0 || !Objects.equals(last.countOrNull(), 0))
+                .isPresent();
     }
 
     private boolean coversAny(RecordFilters filters) {
