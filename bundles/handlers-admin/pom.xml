@@ -36,6 +36,10 @@
       <groupId>io.gregor</groupId>
       <artifactId>testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.core</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -72,4 +72,7 @@ public final class GuardAlert implements MetadataPublisher {
             now.alert().ifPresentOrElse(LOGGER::error, () -> LOGGER.info("no broker ignores a guard any more"));
         }
     }
+
+    @Override
+    public void close() {}
 }

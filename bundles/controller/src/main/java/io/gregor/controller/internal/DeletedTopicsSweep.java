@@ -54,4 +54,7 @@ final class DeletedTopicsSweep implements MetadataPublisher {
                             .addAll(records));
         }
     }
+
+    @Override
+    public void close() {}
 }
