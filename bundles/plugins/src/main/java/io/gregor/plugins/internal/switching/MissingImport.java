@@ -1,13 +1,18 @@
 package io.gregor.plugins.internal.switching;
 
 import io.gregor.plugins.internal.jar.RefusedChangeException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.osgi.framework.Version;
 
-/** Explains an unresolved package import, from the filter of its requirement. */
+/** Explains unresolved package imports, from the filters of their requirements. */
 final class MissingImport {
     private static final Pattern NAME = Pattern.compile("\\(osgi\\.wiring\\.package=([^)]+)\\)");
     private static final Pattern LOWEST = Pattern.compile("\\(version>=([^)]+)\\)");
@@ -28,19 +33,38 @@ final class MissingImport {
     }
 
     /**
-     * Builds the refusal for the operator.
+     * Builds one refusal for all imports that do not resolve.
      *
-     * @param here the versions in which this node exports the package; may be empty
+     * @param imports by its filter, the versions in which this node exports each package, if any
      */
-    static RefusedChangeException refuse(String filter, List<String> here) {
-        String name = name(filter);
-        if (here.isEmpty()) {
-            return new RefusedChangeException(
-                    "package missing: it needs " + name + ", which no bundle here exports",
-                    "put its classes into the jar (bnd: -includepackage or -includeresource), or deploy the bundle that exports it;"
-                            + " a plugin for Kafka goes into a folder in deploy/, with its libraries",
-                    name);
+    static RefusedChangeException refuse(Map<String, List<String>> imports) {
+        Set<String> absent = new TreeSet<>();
+        List<RefusedChangeException> all = new ArrayList<>();
+        imports.forEach((filter, here) -> {
+            if (here.isEmpty()) {
+                absent.add(name(filter));
+            } else {
+                all.add(wrongVersion(filter, here));
+            }
+        });
+        if (!absent.isEmpty()) {
+            all.add(
+                    0,
+                    new RefusedChangeException(
+                            "package missing: it needs " + String.join(", ", absent) + ", which no bundle here exports",
+                            "embed its libraries, as the archetype does with each dependency that is not provided, or deploy the bundles that export them;"
+                                    + " a plugin for Kafka goes into a folder in deploy/, with its libraries",
+                            absent.iterator().next()));
         }
+        // The plugin cannot resolve before each package is there, so any one of them can trigger the next attempt.
+        return new RefusedChangeException(
+                all.stream().map(RefusedChangeException::reason).collect(Collectors.joining("; ")),
+                all.stream().map(RefusedChangeException::advice).collect(Collectors.joining("; ")),
+                all.get(0).missingPackage());
+    }
+
+    private static RefusedChangeException wrongVersion(String filter, List<String> here) {
+        String name = name(filter);
         List<String> ascending = here.stream()
                 .sorted(Comparator.comparing(Version::parseVersion))
                 .toList();

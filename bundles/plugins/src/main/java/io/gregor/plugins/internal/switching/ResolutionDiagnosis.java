@@ -2,6 +2,8 @@ package io.gregor.plugins.internal.switching;
 
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -20,16 +22,21 @@ final class ResolutionDiagnosis {
         this.context = context;
     }
 
-    /** Describes the first mandatory requirement that no installed bundle satisfies. */
+    /** Describes all packages that no installed bundle exports, or else the first other unmet requirement. */
     RefusedChangeException reason(Bundle bundle, String fromFramework) {
         BundleRevision revision = bundle.adapt(BundleRevision.class);
         if (revision == null) {
             return new RefusedChangeException("it does not resolve: " + fromFramework, "rebuild it");
         }
-        for (BundleRequirement need : revision.getDeclaredRequirements(null)) {
-            if (isMandatory(need) && offers(need.getNamespace()).noneMatch(need::matches)) {
-                return missing(need);
-            }
+        List<BundleRequirement> unmet = revision.getDeclaredRequirements(null).stream()
+                .filter(need -> isMandatory(need) && offers(need.getNamespace()).noneMatch(need::matches))
+                .toList();
+        Map<String, List<String>> imports = new TreeMap<>();
+        unmet.stream()
+                .filter(need -> need.getNamespace().equals(PackageNamespace.PACKAGE_NAMESPACE))
+                .forEach(need -> imports.put(filter(need), exportedVersions(MissingImport.name(filter(need)))));
+        if (!unmet.isEmpty()) {
+            return imports.isEmpty() ? missing(unmet.get(0)) : MissingImport.refuse(imports);
         }
         return new RefusedChangeException(
                 "it does not resolve: " + fromFramework,
@@ -50,10 +57,13 @@ final class ResolutionDiagnosis {
                 .flatMap(revision -> revision.getDeclaredCapabilities(namespace).stream());
     }
 
-    private RefusedChangeException missing(BundleRequirement need) {
-        String filter = String.valueOf(need.getDirectives().get(Constants.FILTER_DIRECTIVE));
+    private static String filter(BundleRequirement need) {
+        return String.valueOf(need.getDirectives().get(Constants.FILTER_DIRECTIVE));
+    }
+
+    private static RefusedChangeException missing(BundleRequirement need) {
+        String filter = filter(need);
         return switch (need.getNamespace()) {
-            case PackageNamespace.PACKAGE_NAMESPACE -> missingPackage(filter);
             case ExecutionEnvironmentNamespace.EXECUTION_ENVIRONMENT_NAMESPACE ->
                 new RefusedChangeException(
                         "it is built for another Java: needs=" + filter + " here="
@@ -67,13 +77,11 @@ final class ResolutionDiagnosis {
         };
     }
 
-    private RefusedChangeException missingPackage(String filter) {
-        String name = MissingImport.name(filter);
-        List<String> here = offers(PackageNamespace.PACKAGE_NAMESPACE)
+    private List<String> exportedVersions(String name) {
+        return offers(PackageNamespace.PACKAGE_NAMESPACE)
                 .filter(offer -> name.equals(offer.getAttributes().get(PackageNamespace.PACKAGE_NAMESPACE)))
                 .map(offer -> String.valueOf(offer.getAttributes().get(Constants.VERSION_ATTRIBUTE)))
                 .distinct()
                 .toList();
-        return MissingImport.refuse(filter, here);
     }
 }
