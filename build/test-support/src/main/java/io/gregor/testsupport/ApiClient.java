@@ -1,5 +1,7 @@
 package io.gregor.testsupport;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,14 +14,19 @@ import java.util.Optional;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.SaslAuthenticateRequest;
+import org.apache.kafka.common.requests.SaslHandshakeRequest;
 
 /**
  * A blocking client that sends one request at a time over one connection. Use it for new API keys, which Kafka's
@@ -96,6 +103,43 @@ public final class ApiClient implements AutoCloseable {
             return AbstractResponse.parseResponse(client.readFrame(), header);
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
+        }
+    }
+
+    /**
+     * Like {@link #call(int, int, ByteBuffer)}, for a handler with {@code @ServesApi(api_errors = true)}.
+     *
+     * @return the handler's bytes, without the error code and the message
+     * @throws org.apache.kafka.common.errors.ApiException Kafka's exception for the error code, with the message
+     */
+    public ByteBuffer callChecked(int apiKey, int apiVersion, ByteBuffer body) {
+        return checked(call(apiKey, apiVersion, body));
+    }
+
+    static ByteBuffer checked(ByteBuffer response) {
+        ByteBufferAccessor fields = new ByteBufferAccessor(response);
+        Errors error = Errors.forCode(fields.readShort());
+        int length = fields.readUnsignedVarint() - 1;
+        String message = length < 0 ? null : fields.readString(length);
+        if (error != Errors.NONE) {
+            throw error.exception(message);
+        }
+        return response.slice();
+    }
+
+    /** Logs in with SASL/PLAIN, and closes the connection if that fails. */
+    ApiClient login(String user, String password) {
+        try {
+            call(new SaslHandshakeRequest.Builder(new SaslHandshakeRequestData().setMechanism("PLAIN")).build());
+            var token = new SaslAuthenticateRequestData().setAuthBytes(("\0" + user + "\0" + password).getBytes(UTF_8));
+            call(new SaslAuthenticateRequest.Builder(token).build())
+                    .errorCounts()
+                    .keySet()
+                    .forEach(Errors::maybeThrow);
+            return this;
+        } catch (RuntimeException fault) {
+            close();
+            throw fault;
         }
     }
 

@@ -8,6 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +90,34 @@ public final class GregorNode
         return "127.0.0.1:" + running().port();
     }
 
+    /**
+     * The settings of an anonymous admin client, producer or consumer. Keys and values are strings, and a consumer
+     * begins at the earliest offset, in a group of its own.
+     *
+     * @return a new map, which the caller may change
+     */
+    public Map<String, Object> clientConfig() {
+        return new HashMap<>(Map.of(
+                "bootstrap.servers", bootstrapServers(),
+                "key.serializer", StringSerializer.class,
+                "value.serializer", StringSerializer.class,
+                "key.deserializer", StringDeserializer.class,
+                "value.deserializer", StringDeserializer.class,
+                "group.id", UUID.randomUUID().toString(),
+                "auto.offset.reset", "earliest"));
+    }
+
+    /**
+     * Like {@link #clientConfig()}, for a client with the principal {@code User:user}.
+     *
+     * @throws IllegalArgumentException if it is none of the {@linkplain GregorNodeBuilder#users users}
+     */
+    public Map<String, Object> clientConfig(String user) {
+        Map<String, Object> config = clientConfig();
+        config.putAll(running().users().clientConfig(user));
+        return config;
+    }
+
     /** The node's home directory, which contains {@code data}, {@code deploy} and {@code run}. */
     public Path home() {
         return running().home();
@@ -93,6 +126,11 @@ public final class GregorNode
     /** Opens a connection to the node, mainly for new API keys. The caller closes it. */
     public ApiClient connect() {
         return ApiClient.connect(running().port(), settings.limit());
+    }
+
+    /** Like {@link #connect()}, and logs in as one of the {@linkplain GregorNodeBuilder#users users}. */
+    public ApiClient connect(String user) {
+        return running().users().connect(user, settings.limit());
     }
 
     /**

@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class GregorNodeBuilder {
     private final Map<String, String> config = new LinkedHashMap<>();
     private final List<Supplier<PluginJar>> plugins = new ArrayList<>();
+    private final Set<String> users = new LinkedHashSet<>();
     private Duration limit = Duration.ofSeconds(60);
     private @Nullable Path home;
 
@@ -25,6 +28,22 @@ public final class GregorNodeBuilder {
      */
     public GregorNodeBuilder config(String key, String value) {
         config.put(key, value);
+        return this;
+    }
+
+    /**
+     * Adds users, who log in on a second listener, USERS; see {@link GregorNode#clientConfig(String)}. To test ACLs,
+     * also set {@code authorizer.class.name}, and {@code super.users} to {@code User:ANONYMOUS} for the node itself.
+     *
+     * @param names of letters, digits, dots, dashes and underscores
+     */
+    public GregorNodeBuilder users(String... names) {
+        for (String name : names) {
+            if (!name.matches("[\\w.-]+")) {
+                throw new IllegalArgumentException("user=" + name + " must be a plain name, such as alice");
+            }
+            users.add(name);
+        }
         return this;
     }
 
@@ -71,6 +90,10 @@ public final class GregorNodeBuilder {
 
     Map<String, String> config() {
         return config;
+    }
+
+    List<String> userNames() {
+        return List.copyOf(users);
     }
 
     Duration limit() {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * A started node and the directory to clean up after it. Owned by the test's thread.
@@ -15,8 +16,10 @@ import java.util.List;
  * @param home the node's home directory
  * @param isTemporary whether {@code close} deletes the home
  * @param port the port of the client listener
+ * @param users the second client listener
  */
-record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port) implements AutoCloseable {
+record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port, UserListener users)
+        implements AutoCloseable {
     private static final FreePorts PORTS = new FreePorts(15_000, 15_000);
 
     /** Starts a node. Its listeners may not take requests yet. */
@@ -37,13 +40,15 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port) 
                 plugin.copyTo(deploy);
             }
             int port = PORTS.next();
+            UserListener users = new UserListener(
+                    PORTS.next(), settings.userNames(), UUID.randomUUID().toString());
             Path distribution = Distribution.unpacked();
             EmbeddedNode node = EmbeddedNode.start(
                     distribution,
                     home,
                     distribution.resolve("config/server.properties"),
-                    overrides(settings, port, PORTS.next()));
-            return new RunningNode(node, home, isTemporary, port);
+                    overrides(settings, port, PORTS.next(), users));
+            return new RunningNode(node, home, isTemporary, port, users);
         } catch (RuntimeException | IOException fault) {
             if (isTemporary) {
                 Distribution.delete(home);
@@ -52,9 +57,10 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port) 
         }
     }
 
-    private static List<String> overrides(GregorNodeBuilder settings, int port, int controllerPort) {
-        List<String> all = new ArrayList<>();
-        all.add("listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
+    private static List<String> overrides(
+            GregorNodeBuilder settings, int port, int controllerPort, UserListener users) {
+        List<String> all = new ArrayList<>(
+                users.overrides("PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort));
         all.add("controller.quorum.voters=1@127.0.0.1:" + controllerPort);
         all.add("gregor.http.listeners=");
         settings.config().forEach((key, value) -> all.add(key + "=" + value));

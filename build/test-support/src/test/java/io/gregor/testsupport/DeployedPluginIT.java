@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +19,8 @@ class DeployedPluginIT {
     private static final int ECHO_KEY = 10_000;
 
     @RegisterExtension
-    static final GregorNode NODE = GregorNode.builder().plugin(ECHO).build();
+    static final GregorNode NODE =
+            GregorNode.builder().plugin(ECHO).users("alice", "bob").build();
 
     @Test
     void pluginServesFromTheStartIsReplacedAndGoes() {
@@ -42,12 +45,24 @@ class DeployedPluginIT {
                 Manifest-Version: 1.0
                 Bundle-ManifestVersion: 2
                 Bundle-SymbolicName: broken
-                Import-Package: com.example.missing
+                Import-Package: com.example.missing,com.example.absent
                 """);
 
         assertThatThrownBy(() -> NODE.deploy(classes))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("com.example.missing");
+                .hasMessageContainingAll("com.example.missing", "com.example.absent");
+    }
+
+    @Test
+    void usersHaveTheirOwnPrincipals() throws Exception {
+        try (var alice = new KafkaProducer<String, String>(NODE.clientConfig("alice"));
+                ApiClient bob = NODE.connect("bob")) {
+            alice.send(new ProducerRecord<>("orders", "one")).get();
+
+            assertThat(bob.versions(ECHO_KEY)).isPresent();
+            assertThat(NODE.shell("connection:list").output()).contains("User:alice", "User:bob");
+        }
+        assertThatThrownBy(() -> NODE.clientConfig("eve")).hasMessageContaining("must be one of [alice, bob]");
     }
 
     private static String echo(String text) {
