@@ -121,6 +121,7 @@
     <resources.plugin.version>3.3.1</resources.plugin.version>
     <jar.plugin.version>3.4.2</jar.plugin.version>
     <archetype.version>3.4.1</archetype.version>
+    <clean.plugin.version>3.5.0</clean.plugin.version>
     <dependency.plugin.version>3.8.1</dependency.plugin.version>
   </properties>
 
@@ -493,7 +494,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>${clean.plugin.version}</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -11,9 +11,13 @@
     <maven.compiler.release>@maven.compiler.release@</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <gregor.version>@project.version@</gregor.version>
+    <!-- Your code is in this package and below it; see bnd.bnd. -->
+    <plugin.package>${package}</plugin.package>
   </properties>
 
   <dependencies>
+    <!-- Add your libraries here. They are embedded, with their own dependencies. -->
+
     <!-- The node has these: they are compiled against and not packed. -->
     <dependency>
       <groupId>io.gregor</groupId>
@@ -32,6 +36,12 @@
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.component.annotations</artifactId>
       <version>@osgi.component.version@</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>@slf4j.version@</version>
       <scope>provided</scope>
     </dependency>
 
@@ -58,6 +68,48 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Drops the libraries of the previous build, which may have had others. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <version>@clean.plugin.version@</version>
+        <executions>
+          <execution>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Embeds the libraries, except those whose classes must be the node's. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>@dependency.plugin.version@</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeTypes>pom</excludeTypes>
+              <excludeArtifactIds>kafka-clients,osgi.core,org.osgi.core</excludeArtifactIds>
+              <prependGroupId>true</prependGroupId>
+              <outputDirectory>${project.build.outputDirectory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Makes the jar a bundle: its manifest, and OSGI-INF from the annotations. -->
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-maven-plugin</artifactId>
@@ -67,13 +119,6 @@
             <goals>
               <goal>bnd-process</goal>
             </goals>
-            <configuration>
-              <bnd><![CDATA[
-Bundle-SymbolicName: ${project.groupId}.${project.artifactId}
--noextraheaders: true
--reproducible: true
-]]></bnd>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -24,6 +24,7 @@
       <directory></directory>
       <includes>
         <include>README.md</include>
+        <include>bnd.bnd</include>
       </includes>
     </fileSet>
   </fileSets>
