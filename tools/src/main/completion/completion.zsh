@@ -18,6 +18,7 @@ _gregor() {
       'update:take over a newer release without a restart'
       'console:print the address of the console'
       'shell:send a command to the node'
+      'watch:build and deploy a plugin whenever you save'
       'format:format the log directories'
       'check:check a configuration'
       'demo:start a cluster on this machine'

@@ -40,7 +40,8 @@ class StartScriptTest {
     }
 
     private void writeScripts(String distribution) throws IOException {
-        for (String script : List.of("gregor", "gregor-jvm.sh", "gregor-operate.sh", "gregor-update.sh")) {
+        for (String script :
+                List.of("gregor", "gregor-jvm.sh", "gregor-operate.sh", "gregor-update.sh", "gregor-watch.sh")) {
             write(distribution + "/bin/" + script, Files.readString(Path.of("src/main/bin", script)));
         }
     }
