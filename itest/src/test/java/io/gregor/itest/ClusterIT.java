@@ -2,6 +2,7 @@ package io.gregor.itest;
 
 import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
+import io.gregor.itest.plugins.CatchUpCases;
 import io.gregor.itest.plugins.RolloutCases;
 import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
@@ -51,6 +52,9 @@ class ClusterIT {
 
     @Nested
     class Rollout extends RolloutCases {}
+
+    @Nested
+    class CatchUp extends CatchUpCases {}
 
     @Nested
     class ReplicaBean extends ReplicaBeanCases {}

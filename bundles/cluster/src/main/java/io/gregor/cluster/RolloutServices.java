@@ -1,6 +1,8 @@
 package io.gregor.cluster;
 
 import io.gregor.api.RequestFilter;
+import io.gregor.cluster.internal.rollout.CatchUp;
+import io.gregor.cluster.internal.rollout.KeptRevisions;
 import io.gregor.cluster.internal.rollout.NodeRollouts;
 import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.rollout.SettingRollouts;
@@ -13,12 +15,15 @@ import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
+import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.cluster.ClusterUpdateState;
 import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.Rollouts;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
@@ -50,8 +56,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
         immediate = true,
         service = {})
 public final class RolloutServices implements RolloutHost, NodeServices {
-    /** One steers, and one watches the lease. */
-    private static final int THREADS = 2;
+    /** One steers, one watches the lease, and one lets other nodes catch up. */
+    private static final int THREADS = 3;
 
     private static final long IDLE_S = 5;
     private static final long STOP_LIMIT_MS = 2_000;
@@ -59,6 +65,8 @@ public final class RolloutServices implements RolloutHost, NodeServices {
     private final BundleContext context;
     private final RolloutKind settings;
     private final NodeRollouts rollouts;
+    private final MetadataRegistrations nodes;
+    private final CatchUp catchUp;
     private final Handover handover;
     private final Slot<ClusterUpdateState> slot;
     private final ClusterUpdateState updateState;
@@ -78,13 +86,19 @@ public final class RolloutServices implements RolloutHost, NodeServices {
             @Reference Handover handover,
             @Reference Peers peers,
             @Reference LiveConfig live,
-            @Reference Journal journal) {
+            @Reference Journal journal,
+            @Reference NodeIdentity identity,
+            @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
+            @Reference MetadataFeed feed) {
         this.handover = handover;
         this.slot = handover.slot(ClusterUpdateState.class);
         this.context = context;
         updateState = slot.left().orElseGet(ClusterUpdateState::new);
         settings = new SettingRollouts(live);
-        rollouts = new NodeRollouts(this, peers, journal, live.journal());
+        nodes = new MetadataRegistrations(metadata, feed);
+        Path file = Path.of(String.valueOf(context.getProperty("gregor.home")), "rollouts.json");
+        catchUp = new CatchUp(this, peers, nodes, new KeptRevisions(file, identity.clusterId()));
+        rollouts = new NodeRollouts(this, peers, journal, live.journal(), catchUp);
         threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
         threads.allowCoreThreadTimeOut(true);
         threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -92,16 +106,22 @@ public final class RolloutServices implements RolloutHost, NodeServices {
 
     @Activate
     void activate() {
-        register(PeerOperation.class, rollouts, Map.of(PeerOperation.NAME, NodeRollouts.OPERATION));
+        register(
+                PeerOperation.class,
+                rollouts,
+                Map.of(PeerOperation.NAME, List.of(NodeRollouts.OPERATION, CatchUp.OPERATION)));
         register(Rollouts.class, rollouts, Map.of());
         NodeUpdates updates = new NodeUpdates(this, this, rollouts, updateState);
         register(PeerOperation.class, updates, Map.of(PeerOperation.NAME, NodeUpdates.OPERATION));
         register(ClusterUpdates.class, updates, Map.of());
+        catchUp.compare();
         slot.taken();
     }
 
     @Deactivate
     void deactivate() {
+        catchUp.close();
+        nodes.stop(STOP_LIMIT_MS);
         rollouts.close(STOP_LIMIT_MS);
         registrations.forEach(this::unregister);
         threads.shutdown();

@@ -34,6 +34,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Commands about plugins. Shared: any thread. */
 @Component
 public final class PluginCommands implements CommandSet {
+    private static final String CONTROLLERS = "[--controllers]: includes the nodes that are only controllers";
     private static final Duration PROGRESS = Duration.ofMillis(500);
 
     private final RolloutCommands rollouts;
@@ -87,9 +88,24 @@ public final class PluginCommands implements CommandSet {
 
     @Command(name = "plugin:remove", example = "plugin:remove com.example.masking")
     @Descriptor("removes a plugin, on trial or not: restores the previous behaviour, renames its jar in deploy/")
-    @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
+    @Arguments({
+        "NAME: its symbolic name or the name of its file, as in plugin:list",
+        "[--cluster]: removes all its versions from all brokers, also from those that come back later",
+        CONTROLLERS,
+        RolloutCommands.SKIP,
+        RolloutCommands.DRY_RUN
+    })
     public Details remove(CommandSession session, ParsedArguments words) {
         String name = words.word(0);
+        if (words.has("--cluster")) {
+            return rollouts.run(
+                    session, RolloutKind.PLUGIN, Map.of(RolloutKind.REMOVAL, name), words, words.has("--controllers"));
+        }
+        for (String option : List.of("--controllers", "--skip", "--dry-run")) {
+            if (words.has(option)) {
+                throw new IllegalArgumentException("option=" + option + " needs --cluster");
+            }
+        }
         List<Plugins.Plugin> named = text().named(name);
         if (!named.isEmpty() && named.stream().allMatch(one -> one.reason().startsWith(ManualBundles.REASON))) {
             throw new IllegalArgumentException(
@@ -101,8 +117,8 @@ public final class PluginCommands implements CommandSet {
     @Command(name = "plugin:rollout", example = "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m")
     @Descriptor("brings a plugin to all brokers, one after the other; all go back if one does worse")
     @Arguments({
-        "PLUGIN: the name of a plugin that is live on this node, or the absolute path of a jar",
-        "[--controllers]: includes the nodes that are only controllers",
+        "PLUGIN: the name of a plugin that is live on this node, or the absolute path of a jar or folder",
+        CONTROLLERS,
         RolloutCommands.FOR,
         RolloutCommands.MAX_ERRORS,
         RolloutCommands.MAX_LATENCY,

@@ -7,8 +7,11 @@ import java.util.Map;
  * {@link IllegalArgumentException} with one line for the operator.
  */
 public interface RolloutKind {
-    /** Its only argument has the same name: the absolute path of a jar, or the name of a live plugin. */
+    /** Its argument has the same name: the absolute path of a jar or folder, or the name of a live plugin. */
     String PLUGIN = "plugin";
+
+    /** The argument in place of {@link #PLUGIN} that names a plugin to remove. */
+    String REMOVAL = "removal";
 
     /** Its arguments are the keys and their values. */
     String SETTINGS = "settings";
@@ -18,6 +21,11 @@ public interface RolloutKind {
 
     /** Makes the change from the arguments of a command, on the steering node. */
     Change read(Map<String, String> arguments);
+
+    /** The change that would give another node what this one has of a {@link Change#SUBJECT}. */
+    default Change current(String subject) {
+        throw new IllegalArgumentException("kind=" + name() + " has no subject=" + subject);
+    }
 
     /** Checks the change on this node, and changes nothing. */
     Candidate prepare(Change change, RolloutTerms terms);

@@ -27,16 +27,18 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
     private final RolloutHost host;
     private final RolloutCalls calls;
     private final Participant participant;
+    private final CatchUp catchUp;
     private final AtomicReference<@Nullable Steered> steered = new AtomicReference<>();
 
     private record Steered(RolloutLeader leader, CompletableFuture<Rollouts.Result> result) {}
 
     /** Looks in {@code earlier}, the journal so far, for a rollout that a stop has interrupted. */
-    public NodeRollouts(RolloutHost host, Peers peers, Journal journal, List<JournalEntry> earlier) {
+    public NodeRollouts(RolloutHost host, Peers peers, Journal journal, List<JournalEntry> earlier, CatchUp catchUp) {
+        this.catchUp = catchUp;
         this.host = host;
         this.calls = new RolloutCalls(peers);
         RolloutJournal own = new RolloutJournal(journal);
-        this.participant = new Participant(host, calls, own, own.recover(earlier));
+        this.participant = new Participant(host, calls, own, own.recover(earlier), catchUp);
     }
 
     @Override
@@ -53,7 +55,7 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
                 .completeAsync(
                         () -> {
                             try {
-                                return next.leader().run(change);
+                                return next.leader().run(change, catchUp);
                             } finally {
                                 steered.set(null);
                             }
@@ -98,6 +100,10 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
 
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
+        if (operation.equals(CatchUp.OPERATION)) {
+            return CompletableFuture.completedFuture(
+                    JsonPayload.write(answer(callerId, JsonPayload.read(payload, CatchUpCall.class))));
+        }
         RolloutCall call = JsonPayload.read(payload, RolloutCall.class);
         String rollout = call.rollout();
         CompletableFuture<?> ready =
@@ -112,6 +118,15 @@ public final class NodeRollouts implements Rollouts, PeerOperation {
                     case EXPIRE -> participant.expire(rollout);
                     case STATUS, ABORT -> RolloutReply.of(participant.status());
                 }));
+    }
+
+    private Inventory answer(int callerId, CatchUpCall call) {
+        catchUp.revisions().doubt(call.own()::hasLater);
+        if (call.missed() != null) {
+            participant.catchUp(
+                    callerId, call.missed().revision(), call.missed().change());
+        }
+        return catchUp.revisions().inventory();
     }
 
     /** Whether this node takes part in a rollout now. */

@@ -4,7 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.internal.rollout.Candidate;
+import io.gregor.internal.rollout.Change;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ final class Participant {
     private final RolloutHost host;
     private final RolloutCalls calls;
     private final RolloutJournal journal;
+    private final CatchUp catchUp;
     private volatile Status status;
 
     @GuardedBy("this")
@@ -35,9 +39,20 @@ final class Participant {
     @GuardedBy("this")
     private long renewedMs;
 
-    private record Part(String who, List<Integer> nodes, Candidate candidate, ErrorGuard guard, Runnable removeGuard) {}
+    /** By subject, the last refusal of a missed rollout in the journal. Its senders try again and again. */
+    @GuardedBy("this")
+    private final Map<String, String> refusals = new HashMap<>();
 
-    Participant(RolloutHost host, RolloutCalls calls, RolloutJournal journal, Status last) {
+    private record Part(
+            String who,
+            List<Integer> nodes,
+            Candidate candidate,
+            ErrorGuard guard,
+            Runnable removeGuard,
+            @Nullable Revision revision) {}
+
+    Participant(RolloutHost host, RolloutCalls calls, RolloutJournal journal, Status last, CatchUp catchUp) {
+        this.catchUp = catchUp;
         this.host = host;
         this.calls = calls;
         this.journal = journal;
@@ -59,6 +74,11 @@ final class Participant {
 
     synchronized RolloutReply prepare(String rollout, RolloutCall.Offer offer) {
         checkFree();
+        if (offer.revision() != null && catchUp.revisions().inventory().hasLater(offer.revision())) {
+            throw new IllegalArgumentException(
+                    "it has a later rollout of " + offer.revision().subject()
+                            + " than the steering node knows of; run the command on another broker");
+        }
         Candidate candidate = host.kind(offer.change().kind()).prepare(offer.change(), offer.terms());
         if (offer.terms().isDryRun()) {
             candidate.close();
@@ -69,7 +89,8 @@ final class Participant {
                     offer.nodes(),
                     candidate,
                     guard,
-                    host.addFilter(guard, ErrorGuard.RETRY.keySet()));
+                    host.addFilter(guard, ErrorGuard.RETRY.keySet()),
+                    offer.revision());
             status = new Status(
                     rollout,
                     offer.change().title(),
@@ -113,7 +134,11 @@ final class Participant {
 
     synchronized RolloutReply keep(String rollout) {
         if (!hasKept(status, rollout)) {
-            current(rollout).candidate().keep();
+            Part own = current(rollout);
+            own.candidate().keep();
+            if (own.revision() != null) {
+                catchUp.revisions().add(own.revision());
+            }
             status = status.asKept();
             renew();
         }
@@ -133,8 +158,45 @@ final class Participant {
             status = status.ended(text);
             journal.add(own.who(), status);
             host.later(GUARD_LINGER_MS, own.removeGuard());
+            catchUp.compare();
         }
         return RolloutReply.of(status);
+    }
+
+    /** Applies a rollout that the other nodes have passed: with all checks, but without the time on trial. */
+    synchronized void catchUp(int sender, Revision revision, Change change) {
+        checkFree();
+        if (!catchUp.revisions().inventory().lacks(revision)) {
+            return;
+        }
+        Status missed = new Status(revision.rollout(), change.title(), sender, false, false, "");
+        try {
+            String effect = apply(host.kind(change.kind()).prepare(change, revision.terms()));
+            catchUp.revisions().add(revision);
+            status = missed.asKept().ended("caught up from node " + sender + ": " + effect);
+            journal.add(revision.terms().who(), status);
+        } catch (IllegalArgumentException refused) {
+            String reason = CallFaults.reason(refused);
+            String gist = revision.rollout() + reason.replaceAll("\\d", ""); // without the numbers of temporary files
+            if (!gist.equals(refusals.put(revision.subject(), gist))) {
+                status = missed.ended("refused to catch up from node " + sender + ": " + reason);
+                journal.add(revision.terms().who(), status);
+            }
+            throw refused;
+        }
+        catchUp.compare();
+    }
+
+    private static String apply(Candidate candidate) {
+        try {
+            if (candidate.isNeeded()) {
+                candidate.begin();
+            }
+            candidate.keep();
+            return candidate.effect();
+        } finally {
+            candidate.close();
+        }
     }
 
     /** Ends the rollout without the steering node. */

@@ -25,7 +25,7 @@ record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer
     }
 
     /** A change, with the node that steers it and all that take part. Immutable. */
-    record Offer(Change change, RolloutTerms terms, int steerer, List<Integer> nodes) {}
+    record Offer(Change change, RolloutTerms terms, int steerer, List<Integer> nodes, @Nullable Revision revision) {}
 
     static RolloutCall of(Step step, String rollout) {
         return new RolloutCall(step, rollout, "", null);

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leads one rollout; messages call its node the steering node. Owned by the leading thread; any thread may call {@link #abort}.
@@ -62,9 +63,9 @@ final class RolloutLeader implements Watch.Nodes {
         aborted.complete(reason);
     }
 
-    Result run(Change change) {
+    Result run(Change change, CatchUp catchUp) {
         try {
-            prepare(change);
+            prepare(change, catchUp.next(id, change, terms));
         } catch (RuntimeException refused) {
             return end(false, CallFaults.refusal(refused));
         }
@@ -79,14 +80,14 @@ final class RolloutLeader implements Watch.Nodes {
         return keep(change);
     }
 
-    private void prepare(Change change) {
+    private void prepare(Change change, @Nullable Revision revision) {
         progress.accept("rollout " + id + ": " + change.title());
         members.leftOut().forEach((node, why) -> say(node, "left out: " + why));
         RolloutCall call = new RolloutCall(
                 RolloutCall.Step.PREPARE,
                 id,
                 "",
-                new RolloutCall.Offer(change, terms, members.leader(), members.ids()));
+                new RolloutCall.Offer(change, terms, members.leader(), members.ids(), revision));
         for (int node : members.ids()) {
             if (!terms.isDryRun()) {
                 asked.add(node);

@@ -22,13 +22,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RolloutCallsFuzzTest {
     static Stream<Object> messages() {
         RolloutTerms terms = new RolloutTerms("jane", 30, 1, 2, Set.of(3), true, false, false);
+        Revision revision = new Revision("plugin", "masking", "d", "r", terms, 7, 8, Map.of(3, "i"));
         return Stream.of(
+                new CatchUpCall(
+                        new Inventory(List.of(revision), Set.of(revision)),
+                        new CatchUpCall.Missed(revision, new Change("plugin", "title", Map.of()))),
                 new RolloutCall(
                         RolloutCall.Step.PREPARE,
                         "r",
                         "",
                         new RolloutCall.Offer(
-                                new Change("settings", "title", Map.of("a", "1")), terms, 1, List.of(1, 2))),
+                                new Change("settings", "title", Map.of("a", "1")), terms, 1, List.of(1, 2), revision)),
                 new RolloutReply(Status.NONE, true, "text", 4, new Traffic(Map.of("Produce", ApiTraffic.NONE))));
     }
 

@@ -17,6 +17,7 @@ import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.testing.ManualTime;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -40,6 +42,11 @@ public final class SimulatedCluster {
     public final List<String> progress = new ArrayList<>();
     public final Map<Integer, Node> nodes = new TreeMap<>();
     public int second;
+
+    /** Where the nodes store their revisions; only rollouts with a subject write there. */
+    private final Path homes;
+
+    private long metadataOffset;
     private final List<Task> tasks = new ArrayList<>();
 
     private record Task(long dueMs, Runnable work) {}
@@ -58,6 +65,11 @@ public final class SimulatedCluster {
     }
 
     public SimulatedCluster() {
+        this(Path.of("target"));
+    }
+
+    SimulatedCluster(Path homes) {
+        this.homes = homes;
         List.of(1, 2, 3, CONTROLLER).forEach(id -> nodes.put(id, new Node(id)));
     }
 
@@ -67,6 +79,16 @@ public final class SimulatedCluster {
 
     public Node node(int id) {
         return nodes.get(id);
+    }
+
+    /** Fences a node, or lets it take part; a new id joins. The nodes that can be reached see it in their metadata. */
+    void away(int id, boolean isAway) {
+        Node node = nodes.containsKey(id) ? node(id) : new Node(id);
+        nodes.put(id, node);
+        node.isFenced = isAway;
+        node.isCutOff = isAway;
+        metadataOffset++;
+        nodes.values().stream().filter(one -> !one.isCutOff).forEach(one -> one.watcher.accept(Set.of(id)));
     }
 
     public String rollOut() {
@@ -106,7 +128,7 @@ public final class SimulatedCluster {
     }
 
     /** Everything around the rollouts of one node. */
-    public final class Node implements RolloutHost, Peers, Journal, RolloutKind, Candidate {
+    public final class Node implements RolloutHost, Peers, Journal, RolloutKind, Candidate, Registrations {
         public final int id;
         public final List<JournalEntry> journal = new ArrayList<>();
         final Map<RolloutCall.Step, Runnable> before = new EnumMap<>(RolloutCall.Step.class);
@@ -120,6 +142,11 @@ public final class SimulatedCluster {
         boolean isKept;
         public int secondsWithChange;
         int filters;
+        int calls;
+        RolloutKind kind = this;
+        private CatchUp catchUp;
+        private int starts;
+        private Consumer<Set<Integer>> watcher = changed -> {};
         private final Map<Errors, Long> results = new EnumMap<>(Errors.class);
         private long requests;
         private long ns;
@@ -132,7 +159,28 @@ public final class SimulatedCluster {
 
         void restart() {
             has = isKept;
-            rollouts = new NodeRollouts(this, this, this, List.copyOf(journal));
+            if (starts++ > 0) {
+                catchUp.close();
+                watcher = changed -> {};
+            }
+            catchUp = new CatchUp(this, this, this, new KeptRevisions(homes.resolve(id + ".json"), "cluster"));
+            rollouts = new NodeRollouts(this, this, this, List.copyOf(journal), catchUp);
+            catchUp.compare();
+        }
+
+        @Override
+        public long offset() {
+            return metadataOffset;
+        }
+
+        @Override
+        public String incarnation(int node) {
+            return "start " + node(node).starts;
+        }
+
+        @Override
+        public void watch(Consumer<Set<Integer>> listener) {
+            watcher = listener;
         }
 
         public void resetCounters() {
@@ -165,7 +213,7 @@ public final class SimulatedCluster {
 
         @Override
         public RolloutKind kind(String name) {
-            return this;
+            return kind;
         }
 
         @Override
@@ -213,6 +261,7 @@ public final class SimulatedCluster {
         @Override
         public CompletableFuture<byte[]> callWithSecret(int to, String operation, byte[] payload, Duration timeout) {
             try {
+                calls++;
                 boolean isRollout = operation.equals(NodeRollouts.OPERATION);
                 if (isRollout) {
                     node(to).before

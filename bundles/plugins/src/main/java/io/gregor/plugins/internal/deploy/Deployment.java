@@ -92,7 +92,7 @@ public final class Deployment {
 
     /** Handles a jar or folder that was added or overwritten. The start does not wait for a folder to settle. */
     public void changed(Path file) {
-        if (isStarted && Files.isDirectory(file)) {
+        if (isStarted && Files.isDirectory(file) && !kept.has(file)) {
             settling.add(file, parts.time().nanoseconds());
         } else if (!kept.has(file)) {
             check(file);
@@ -276,6 +276,9 @@ public final class Deployment {
 
     /** Handles a jar that was deleted. The previous version, if any, serves again. */
     public void gone(Path file) {
+        if (kept.has(file)) {
+            return; // the report is about what had this name before
+        }
         settling.remove(file);
         refused.remove(file);
         removeOtherNames(file, "");

@@ -1,14 +1,18 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.plugins.internal.jar.PluginFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The jars that the deployer itself copied into {@code deploy/} after a trial. They already serve, so their file events
+ * The jars and folders that the deployer itself copied into {@code deploy/} after a trial. They already serve, so their file events
  * are ignored until the file changes. Owned by the deployer thread.
  */
 final class KeptJars {
@@ -20,16 +24,24 @@ final class KeptJars {
         this.directory = directory;
     }
 
-    /** Writes the jar atomically and durably, writable only by its owner. */
+    /**
+     * Writes the jar or folder durably, writable only by its owner, and a jar atomically. Other content under that name
+     * may be an operator's only copy, so it stays as {@code *.removed}.
+     */
     void put(Path content, Path file) throws IOException {
-        Path part = Files.createTempFile(directory, "." + file.getFileName(), ".part");
+        Path part = directory.resolve("." + file.getFileName() + ".part");
         try {
-            Files.write(part, Files.readAllBytes(content));
-            Utils.flushFileIfExists(part);
+            Utils.delete(part.toFile());
+            PluginFolder.copy(content, part);
+            if (Files.exists(file) && (Files.isDirectory(file) || Files.isDirectory(part))) {
+                Files.move(file, PluginFolder.removedName(file));
+            } else if (Files.exists(file) && Files.mismatch(file, part) >= 0) {
+                PluginFolder.copy(file, PluginFolder.removedName(file));
+            }
             Utils.atomicMoveWithFallback(part, file);
             changed.put(file, changed(file));
         } finally {
-            Files.deleteIfExists(part);
+            Utils.delete(part.toFile());
         }
     }
 
@@ -52,6 +64,10 @@ final class KeptJars {
     }
 
     private static FileTime changed(Path file) throws IOException {
-        return (FileTime) Files.getAttribute(file, "unix:ctime");
+        List<FileTime> times = new ArrayList<>();
+        for (Path one : PluginFolder.content(file)) {
+            times.add((FileTime) Files.getAttribute(one, "unix:ctime"));
+        }
+        return Collections.max(times);
     }
 }

@@ -1,20 +1,30 @@
 package io.gregor.plugins.internal.jar;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 
-/** Lists a folder of jars, at any depth and through symbolic links. Any thread. */
+/** Lists and copies a folder of jars, at any depth and through symbolic links. Any thread. */
 public final class PluginFolder {
     private PluginFolder() {}
 
     /** The folder and everything in it, sorted by path. For a file, that file. */
-    static List<Path> content(Path folder) throws IOException {
+    public static List<Path> content(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             return all.sorted().toList();
         } catch (UncheckedIOException fault) {
@@ -34,11 +44,55 @@ public final class PluginFolder {
     }
 
     /** The files in the order of their paths, without hidden ones. For a file, that file. */
-    static List<Path> files(Path folder) throws IOException {
+    public static List<Path> files(Path folder) throws IOException {
         return content(folder).stream()
                 .filter(Files::isRegularFile)
                 .filter(file -> !("/" + folder.relativize(file)).contains("/."))
                 .toList();
+    }
+
+    /** Copies a jar or the {@link #files} of a folder durably, for their owner only. */
+    public static void copy(Path from, Path to) throws IOException {
+        for (Path file : files(from)) {
+            write(to.resolve(from.relativize(file)), Files.readAllBytes(file));
+        }
+        for (Path made : content(to)) {
+            Utils.flushFileIfExists(made);
+        }
+    }
+
+    /** Writes a new file and its directories for their owner only, whatever the umask is. */
+    public static void write(Path file, byte[] content) throws IOException {
+        Files.createDirectories(Objects.requireNonNull(file.getParent()), mode("rwx------"));
+        Files.write(Files.createFile(file, mode("rw-------")), content);
+    }
+
+    private static FileAttribute<?> mode(String mode) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
+    }
+
+    /** The SHA-256 of a jar, or of the {@link #files} of a folder with their paths in it. */
+    public static String digest(Path plugin) throws IOException {
+        MessageDigest digest;
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("this Java lacks algorithm=SHA-256", missing);
+        }
+        for (Path file : files(plugin)) {
+            digest.update(Utils.utf8(plugin.relativize(file) + "\0" + Files.size(file) + "\0"));
+            Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** An unused name beside a jar or folder in {@code deploy/}, under which the node ignores it. */
+    public static Path removedName(Path plugin) {
+        Path free = plugin;
+        for (int n = 1; Files.exists(free, LinkOption.NOFOLLOW_LINKS); n++) {
+            free = plugin.resolveSibling(plugin.getFileName() + "." + n + ".removed");
+        }
+        return free;
     }
 
     /** A text that differs after any file in the folder was added, written or removed. */

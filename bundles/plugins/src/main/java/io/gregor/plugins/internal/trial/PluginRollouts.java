@@ -10,33 +10,31 @@ import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 
 /**
- * Plugins as a kind of rollout: a trial on all connections of a node. Each node puts the jar that it receives through its
+ * Plugins as a kind of rollout: a trial on all connections of a node. Each node puts what it receives through its
  * own checks. Shared: any thread; the work runs on the deployer thread.
  */
 public final class PluginRollouts implements RolloutKind {
-    private static final String FILE = "file";
-    private static final String JAR = "jar";
-    private static final long MAX_JAR_BYTES = 32L << 20;
+
     private static final long STEP_LIMIT_S = 60;
     private static final int ALL_CONNECTIONS = 100;
 
@@ -64,8 +62,38 @@ public final class PluginRollouts implements RolloutKind {
 
     @Override
     public Change read(Map<String, String> arguments) {
+        String removed = arguments.get(REMOVAL);
+        if (removed != null) {
+            return onDeployer(() -> readRemoval(removed));
+        }
         String typed = arguments.getOrDefault(PLUGIN, "");
         return onDeployer(() -> typed.startsWith("/") ? readJar(Path.of(typed).normalize()) : readLive(typed));
+    }
+
+    private Change readRemoval(String name) throws RefusedChangeException {
+        return deployment.shown().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .map(one -> PluginRemoval.change(name))
+                .orElseThrow(() -> new RefusedChangeException(
+                        "no plugin on this node: name=" + name,
+                        "give a NAME from plugin:list, on a broker that has the plugin"));
+    }
+
+    @Override
+    public Change current(String name) {
+        return onDeployer(() -> {
+            trials.checkName(name);
+            PluginBundle serving = deployment.serving(name);
+            if (serving != null && !serving.isStock()) {
+                return readJar(serving.file());
+            }
+            if (!PluginRemoval.versions(deployment, name).isEmpty()) {
+                throw new RefusedChangeException(
+                        "plugin=" + name + " does not serve on the sending node", "see plugin:show there");
+            }
+            return PluginRemoval.change(name);
+        });
     }
 
     private Change readLive(String name) throws RefusedChangeException, IOException {
@@ -85,48 +113,45 @@ public final class PluginRollouts implements RolloutKind {
     }
 
     private Change readJar(Path jar) throws RefusedChangeException, IOException {
-        if (Files.isDirectory(jar)) {
-            throw new RefusedChangeException(
-                    "a folder cannot be rolled out: file=" + jar, "copy it into deploy/ of each node");
-        }
-        if (!Files.isRegularFile(jar)) {
+        if (!Files.isRegularFile(jar) && !Files.isDirectory(jar)) {
             throw new RefusedChangeException("no jar: file=" + jar, "give its path on the machine of this node");
         }
-        if (Files.size(jar) > MAX_JAR_BYTES) {
-            throw new RefusedChangeException(
-                    "jar too large: sizeBytes=" + Files.size(jar) + " limitBytes=" + MAX_JAR_BYTES,
-                    "copy it into deploy/ of each node");
-        }
+        PluginContent.checkSize(jar);
         JarIntake.CheckedJar taken = take(jar);
         try {
-            String content = Base64.getEncoder().encodeToString(Files.readAllBytes(taken.copy()));
-            return new Change(
-                    PLUGIN,
-                    taken.manifest().symbolicName() + " " + taken.manifest().version(),
-                    Map.of(FILE, String.valueOf(jar.getFileName()), JAR, content));
+            return PluginContent.pack(jar, taken);
         } finally {
-            Files.delete(taken.copy());
+            taken.delete();
         }
     }
 
     @Override
     public Candidate prepare(Change change, RolloutTerms terms) {
-        String file = change.content().getOrDefault(FILE, "");
-        if (!file.matches("[^./][^/]*\\.jar")) {
-            throw new IllegalArgumentException("file=" + file + " would not be deployed; name it like plugin.jar");
+        if (REMOVAL.equals(change.content().get(Change.DIGEST))) {
+            return onDeployer(() -> prepareRemoval(change.content().getOrDefault(Change.SUBJECT, ""), terms.who()));
         }
-        byte[] content = Base64.getDecoder().decode(change.content().getOrDefault(JAR, ""));
         return onDeployer(() -> {
             Path directory = Files.createTempDirectory(Files.createDirectories(copies), "rollout");
             try {
-                Path jar = Files.write(directory.resolve(file), content);
-                Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString("rw-------"));
-                return new ReceivedJar(directory, jar, terms);
-            } catch (RefusedChangeException | IOException refused) {
+                return new ReceivedJar(directory, PluginContent.unpack(change, directory), terms);
+            } catch (RefusedChangeException | IOException | RuntimeException refused) {
                 Utils.delete(directory.toFile());
                 throw refused;
             }
         });
+    }
+
+    private Candidate prepareRemoval(String name, String who) throws RefusedChangeException {
+        trials.checkName(name);
+        String versions = PluginRemoval.versions(deployment, name).stream()
+                .map(PluginBundle::version)
+                .collect(Collectors.joining(", "));
+        return new PluginRemoval(
+                versions.isEmpty() ? "does not have it" : versions + " -> (none)",
+                () -> onDeployer(() -> {
+                    PluginRemoval.remove(deployment, name, who);
+                    return name;
+                }));
     }
 
     private JarIntake.CheckedJar take(Path jar) throws RefusedChangeException, IOException {
@@ -170,7 +195,7 @@ public final class PluginRollouts implements RolloutKind {
         }
     }
 
-    /** A jar that has passed this node's checks. Handed between the rollout's threads and the deployer thread. */
+    /** A jar or folder that has passed this node's checks. Handed between the rollout's threads and the deployer thread. */
     private final class ReceivedJar implements Candidate {
         private final Path directory;
         private final Path jar;
@@ -185,7 +210,7 @@ public final class PluginRollouts implements RolloutKind {
             this.jar = jar;
             this.terms = terms;
             JarIntake.CheckedJar taken = take(jar);
-            Files.delete(taken.copy());
+            taken.delete();
             String name = taken.manifest().symbolicName();
             String version = taken.manifest().version().toString();
             trials.checkName(name);
@@ -194,8 +219,7 @@ public final class PluginRollouts implements RolloutKind {
             isNeeded = serving == null
                     || serving.isStock()
                     || !serving.version().equals(version)
-                    || Files.isDirectory(serving.file())
-                    || Files.mismatch(serving.file(), jar) >= 0;
+                    || !PluginFolder.digest(serving.file()).equals(PluginFolder.digest(jar));
             effect = isNeeded
                     ? (serving == null ? "(none)" : serving.version()) + " -> " + version
                     : "has this jar already, and keeps it in any case";

@@ -6,6 +6,7 @@ import io.gregor.internal.plugin.Plugins.Terms;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.TrialCounters;
 import io.gregor.plugins.internal.judge.TrialJudge;
@@ -16,7 +17,6 @@ import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.slf4j.Logger;
@@ -109,14 +110,15 @@ public final class Trials {
             checkName(taken.manifest().symbolicName());
             PluginBundle plugin = PluginBundle.ofJar(taken.manifest(), jar, 0, time.milliseconds());
             plugin.requestedBy(who);
-            Files.copy(taken.copy(), copy, StandardCopyOption.REPLACE_EXISTING);
+            Utils.delete(copy.toFile());
+            PluginFolder.copy(taken.copy(), copy);
             parts.installer().install(plugin, taken);
             isDone = true;
             return new Trial(plugin, copy, terms, rules, who);
         } finally {
-            Files.deleteIfExists(taken.copy());
+            taken.delete();
             if (!isDone) {
-                Files.deleteIfExists(copy);
+                Utils.delete(copy.toFile());
             }
         }
     }
@@ -335,7 +337,7 @@ public final class Trials {
         byName.remove(trial.plugin().name(), trial);
         trial.begun().complete(new Outcome(false, "the trial was ended before it began: plugin=" + trial.plugin()));
         try {
-            Files.deleteIfExists(trial.copy());
+            Utils.delete(trial.copy().toFile());
         } catch (IOException fault) {
             LOGGER.warn("temporary copy of a jar cannot be deleted: file={} reason={}", trial.copy(), fault.toString());
         }

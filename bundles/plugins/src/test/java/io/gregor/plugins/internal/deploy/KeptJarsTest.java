@@ -1,8 +1,11 @@
 package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.testing.SyncedFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,5 +23,37 @@ class KeptJarsTest {
 
         assertThat(jar).hasContent("new");
         assertThat(synced).anyMatch(path -> path.toString().endsWith(".part")).contains(deploy);
+    }
+
+    @Test
+    void whatHadTheNameBeforeIsNeverLost(@TempDir Path deploy) throws IOException {
+        KeptJars kept = new KeptJars(deploy, new HashMap<>());
+        Path jar = Files.writeString(deploy.resolve("filter.jar"), "own");
+
+        for (String content : List.of("first", "second", "second")) {
+            kept.put(Files.writeString(deploy.resolve("tried"), content), jar);
+        }
+
+        assertThat(deploy.resolve("filter.jar.1.removed")).hasContent("own");
+        assertThat(deploy.resolve("filter.jar.2.removed")).hasContent("first");
+        assertThat(deploy.resolve("filter.jar.3.removed")).doesNotExist();
+    }
+
+    @Test
+    void aFolderIsReplacedAsAWholeAndALaterEditInItIsNoticed(@TempDir Path deploy) throws IOException {
+        KeptJars kept = new KeptJars(deploy, new HashMap<>());
+        Path folder = deploy.resolve("rules");
+        PluginFolder.write(folder.resolve("own.txt"), new byte[1]);
+        PluginFolder.write(deploy.resolve("tried/libs/a.jar"), new byte[1]);
+
+        kept.put(deploy.resolve("tried"), folder);
+
+        assertThat(PluginFolder.files(folder)).containsExactly(folder.resolve("libs/a.jar"));
+        assertThat(deploy.resolve("rules.1.removed/own.txt")).exists();
+        assertThat(kept.has(folder)).isTrue();
+        await().until(() -> {
+            Files.writeString(folder.resolve("libs/a.jar"), "edited");
+            return !kept.has(folder);
+        });
     }
 }

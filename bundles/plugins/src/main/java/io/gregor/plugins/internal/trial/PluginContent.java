@@ -1,0 +1,78 @@
+package io.gregor.plugins.internal.trial;
+
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.PluginFolder;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.shared.properties.DeployFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A jar or folder as the content of a {@link Change}. A jar is in the key {@code jar}, and each file of a folder in its
+ * path with a leading slash, as Base64. Immutable.
+ */
+final class PluginContent {
+    private static final String FILE = "file";
+    private static final String JAR = "jar";
+    private static final long MAX_BYTES = 32L << 20;
+
+    private PluginContent() {}
+
+    static void checkSize(Path plugin) throws RefusedChangeException, IOException {
+        long sizeBytes = PluginFolder.files(plugin).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+        if (sizeBytes > MAX_BYTES) {
+            throw new RefusedChangeException(
+                    "plugin too large: sizeBytes=" + sizeBytes + " limitBytes=" + MAX_BYTES,
+                    "copy it into deploy/ of each node");
+        }
+    }
+
+    /** Packs the checked copy under the name of its original. */
+    static Change pack(Path original, JarIntake.CheckedJar taken) throws IOException {
+        Path copy = taken.copy();
+        String name = taken.manifest().symbolicName();
+        Map<String, String> content = new HashMap<>(Map.of(
+                FILE,
+                String.valueOf(original.getFileName()),
+                Change.SUBJECT,
+                name,
+                Change.DIGEST,
+                PluginFolder.digest(copy)));
+        for (Path file : PluginFolder.files(copy)) {
+            content.put(
+                    file.equals(copy) ? JAR : "/" + copy.relativize(file),
+                    Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
+        }
+        return new Change(RolloutKind.PLUGIN, name + " " + taken.manifest().version(), content);
+    }
+
+    /** Writes the jar or folder into an empty directory, and returns it. */
+    static Path unpack(Change change, Path directory) throws RefusedChangeException, IOException {
+        String name = change.content().getOrDefault(FILE, "");
+        boolean isJar = change.content().containsKey(JAR);
+        if (!name.matches("[^./][^/]*") || !(isJar ? name.endsWith(".jar") : DeployFolder.isPluginFolder(name))) {
+            throw new RefusedChangeException(
+                    "file=" + name + " would not be deployed", "name it like " + (isJar ? "plugin.jar" : "plugin-1.0"));
+        }
+        for (Map.Entry<String, String> file : change.content().entrySet()) {
+            String path = file.getKey();
+            if (path.contains("/.")) {
+                throw new RefusedChangeException("path=" + path + " is hidden or outside its folder", "leave it out");
+            }
+            if (isJar ? path.equals(JAR) : path.startsWith("/")) {
+                PluginFolder.write(
+                        directory.resolve(isJar ? name : name + path),
+                        Base64.getDecoder().decode(file.getValue()));
+            }
+        }
+        return directory.resolve(name);
+    }
+}

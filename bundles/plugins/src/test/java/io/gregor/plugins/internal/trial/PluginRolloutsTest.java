@@ -1,0 +1,84 @@
+package io.gregor.plugins.internal.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.plugins.internal.FakeFramework;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PluginRolloutsTest {
+    private static final String NAME = "com.example";
+    private static final RolloutTerms TERMS = new RolloutTerms("alice", 1, 1, 2, Set.of(), false, true, false);
+
+    @TempDir
+    Path home;
+
+    private FakeFramework framework;
+    private PluginRollouts rollouts;
+
+    @BeforeEach
+    void start() throws IOException {
+        framework = new FakeFramework(home);
+        rollouts = new PluginRollouts(
+                framework.deployment,
+                new Trials(framework.deployment),
+                (task, dropped) -> task.run(),
+                home.resolve("copies"));
+    }
+
+    @Test
+    void removalRenamesAllVersionsAndRevivesNone() throws IOException {
+        framework.deployment.changed(framework.jar(framework.next(NAME)));
+        framework.deployment.changed(framework.jar(framework.next(NAME)));
+        Change removal = rollouts.read(Map.of(RolloutKind.REMOVAL, NAME));
+        assertThat(rollouts.current(NAME)).isEqualTo(rollouts.read(Map.of(RolloutKind.PLUGIN, NAME)));
+        framework.journal.clear();
+
+        rollouts.prepare(removal, TERMS).keep();
+
+        assertThat(home.toFile().list()).containsOnly("copies", "1.jar.1.removed", "2.jar.1.removed");
+        assertThat(framework.journal).hasSize(1);
+        assertThat(rollouts.current(NAME)).isEqualTo(removal);
+    }
+
+    @Test
+    void removalOfAMistypedNameIsRefused() {
+        assertThatThrownBy(() -> rollouts.read(Map.of(RolloutKind.REMOVAL, NAME)))
+                .hasMessageContaining("no plugin on this node");
+    }
+
+    @Test
+    void eachJarOfAReceivedFolderIsChecked() throws IOException {
+        String jar = Base64.getEncoder().encodeToString(Files.readAllBytes(framework.jar(framework.next(NAME))));
+        framework.parts.intake().add(copy -> {
+            throw new RefusedChangeException("it is not signed", "sign it");
+        });
+
+        assertRefused(Map.of("file", "rules", "/libs/a.jar", jar), "jar=libs/a.jar: it is not signed");
+    }
+
+    @Test
+    void nothingIsWrittenOutsideTheFolder() {
+        assertRefused(Map.of("file", "rules", "/../../a.jar", ""), "outside its folder");
+        assertRefused(Map.of("file", "..", "/a.jar", ""), "would not be deployed");
+        assertRefused(Map.of("file", "rules.removed", "/a.jar", ""), "would not be deployed");
+    }
+
+    private void assertRefused(Map<String, String> content, String reason) {
+        assertThatThrownBy(() -> rollouts.prepare(new Change(RolloutKind.PLUGIN, "rules", content), TERMS))
+                .hasMessageContaining(reason);
+        assertThat(home.resolve("copies")).isEmptyDirectory();
+    }
+}
