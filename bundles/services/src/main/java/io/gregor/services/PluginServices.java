@@ -1,8 +1,5 @@
 package io.gregor.services;
 
-import io.gregor.services.internal.OwnNode;
-import io.gregor.services.internal.ImageMetadata;
-import io.gregor.services.internal.ClusterClient;
 import io.gregor.api.cluster.Clients;
 import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
@@ -17,7 +14,11 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.node.RoleReady;
 import io.gregor.internal.resident.services.ServicesState;
+import io.gregor.services.internal.ClusterClient;
+import io.gregor.services.internal.ImageMetadata;
+import io.gregor.services.internal.OwnNode;
 import io.gregor.shared.keys.InternalTopic;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.Map;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -40,7 +41,6 @@ public final class PluginServices implements OwnNode {
     private final Slot<ServicesState> slot;
     private final LastingServices lasting;
     private final ServicesState state;
-    private final ImageMetadata metadata = new ImageMetadata(this);
     private final CallerRules rules;
     private final ClusterClient client;
 
@@ -55,14 +55,14 @@ public final class PluginServices implements OwnNode {
         slot = handover.slot(ServicesState.class);
         lasting = handover.services("services");
         state = slot.left().orElseGet(ClusterClient::newState);
-        rules = new CallerRules(handover.lasting(), topic -> metadata.ofPlugins(topic).keySet());
+        rules = new CallerRules(handover.lasting(), topic -> PluginTopicConfigs.of(image(), topic).keySet());
         client = new ClusterClient(this, rules, state);
     }
 
     @Activate
     void start() {
         client.takeOver();
-        lasting.offer(ClusterMetadata.class, metadata, Map.of());
+        lasting.offer(ClusterMetadata.class, new ImageMetadata(this), Map.of());
         lasting.offer(Clients.class, rules, Map.of());
         lasting.offer(ClusterAdmin.class, client.admin(), Map.of());
         lasting.offer(ClusterState.class, client.states(), Map.of());

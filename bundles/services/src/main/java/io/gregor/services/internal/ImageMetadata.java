@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Shows plugins the node's metadata image. Shared: any thread. */
 public final class ImageMetadata implements ClusterMetadata {
     private final OwnNode node;
-    private volatile @Nullable Cached cached;
 
-    private record Cached(ConfigurationsImage configs, TopicsImage topics, Map<String, Map<String, String>> byTopic) {}
 
     public ImageMetadata(OwnNode node) {
         this.node = node;
@@ -67,27 +65,16 @@ public final class ImageMetadata implements ClusterMetadata {
 
     @Override
     public Optional<AbstractConfig> settings(String topic, ConfigDef keys) {
-        Map<String, String> values = ofKafka(node.image(), topic);
-        values.putAll(ofPlugins(topic));
+MetadataImage image = node.image();
+        Map<String, String> values = ofKafka(image, topic);
+        values.putAll(PluginTopicConfigs.of(image, topic));
         values.keySet().retainAll(keys.names());
         return values.isEmpty() ? Optional.empty() : Optional.of(new AbstractConfig(keys, values, false));
     }
 
     private static Map<String, String> ofKafka(MetadataImage image, String topic) {
         Map<String, String> values = new HashMap<>(image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
-        values.keySet().retainAll(LogConfig.configKeys().keySet());
+        values.keySet().removeIf(PluginTopicConfigs::isOfPlugin);
         return values;
-    }
-
-    /** All plugins' settings on a topic. */
-    @SuppressWarnings("ReferenceEquality") // an image is replaced when it changes
-    public Map<String, String> ofPlugins(String topic) {
-        MetadataImage image = node.image();
-        Cached known = cached;
-        if (known == null || known.configs() != image.configs() || known.topics() != image.topics()) {
-            known = new Cached(image.configs(), image.topics(), PluginTopicConfigs.byTopic(image));
-            cached = known;
-        }
-        return known.byTopic().getOrDefault(topic, Map.of());
     }
 }
