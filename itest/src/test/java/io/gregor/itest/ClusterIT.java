@@ -4,6 +4,7 @@ import io.gregor.itest.cluster.AllNodesCases;
 import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.RecordFilterCases;
 import io.gregor.itest.plugins.RolloutCases;
+import io.gregor.itest.plugins.services.PluginServicesCases;
 import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
 import io.gregor.itest.replication.FailoverCases;
@@ -52,6 +53,9 @@ class ClusterIT {
 
     @Nested
     class Rollout extends RolloutCases {}
+
+    @Nested
+    class PluginServices extends PluginServicesCases {}
 
     @Nested
     class RecordFilters extends RecordFilterCases {}
