@@ -5,6 +5,7 @@ import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.CatchUpCases;
 import io.gregor.itest.plugins.RecordFilterCases;
 import io.gregor.itest.plugins.RolloutCases;
+import io.gregor.itest.plugins.services.PluginServicesCases;
 import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
 import io.gregor.itest.replication.FailoverCases;
@@ -57,6 +58,9 @@ class ClusterIT {
 
     @Nested
     class Rollout extends RolloutCases {}
+
+    @Nested
+    class PluginServices extends PluginServicesCases {}
 
     @Nested
     class RecordFilters extends RecordFilterCases {}
