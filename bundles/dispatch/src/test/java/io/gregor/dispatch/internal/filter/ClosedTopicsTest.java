@@ -98,7 +98,7 @@ class ClosedTopicsTest {
         add(Filters.onRequest(request -> {}));
 
         assertThat(node.filters.registry.chain((short) FilterFixture.NEW_KEY)).isNotNull();
-        assertThat(node.filters.registry.chain((short) Peers.API_KEY)).isNull();
+        assertThat(node.filters.registry.chain(Peers.API_KEY)).isNull();
     }
 
     private void add(RequestFilter filter) {
