@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -112,15 +113,15 @@ class RecordFiltersIT {
 
             List<String> deliveries = new ArrayList<>();
             try (var insider = member(WordFilter.INSIDER)) {
-                for (long end : List.of(4L, 5L)) {
-                    soon().until(() -> {
-                        insider.poll(POLL)
-                                .forEach(record -> deliveries.add(
-                                        record.value() + record.deliveryCount().orElseThrow()));
-                        return startOffset(admin) >= end;
-                    });
-                    write("worked", "noise");
-                }
+                Callable<Boolean> hasCaughtUp = () -> {
+                    insider.poll(POLL)
+                            .forEach(record -> deliveries.add(
+                                    record.value() + record.deliveryCount().orElseThrow()));
+                    return lag(admin) == 0;
+                };
+                soon().until(hasCaughtUp);
+                write("worked", "noise");
+                soon().until(hasCaughtUp);
             }
 
             assertThat(deliveries).containsExactly("a!1", "secret!1");
@@ -214,11 +215,11 @@ class RecordFiltersIT {
         return member;
     }
 
-    private static long startOffset(Admin admin) throws Exception {
+    private static long lag(Admin admin) throws Exception {
         var offset = admin.listShareGroupOffsets(Map.of("worked", new ListShareGroupOffsetsSpec()))
                 .partitionsToOffsetInfo("worked")
                 .get()
                 .get(new TopicPartition("worked", 0));
-        return offset == null ? -1 : offset.startOffset();
+        return offset == null ? -1 : offset.lag().orElse(-1L);
     }
 }
