@@ -132,7 +132,7 @@ final class CallerRules implements Clients, Guards {
                 && (texts(filter, "topic").isEmpty() || names(filter, topic));
     }
 
-    /** The listener does not count: the caller may have come by another than the one on which he would read. */
+    /** The listener does not count: the caller may use another one for this API than for reading. */
     private static boolean judges(ServiceReference<?> filter, RequestContext caller) {
         return admits(filter, "principal", caller.principal.getPrincipalType() + ":" + caller.principal.getName());
     }

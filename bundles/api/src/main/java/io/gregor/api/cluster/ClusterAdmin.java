@@ -10,7 +10,8 @@ public interface ClusterAdmin {
     /**
      * Kafka's admin client, over the inter-broker listener with its current security. It has the broker's rights, so
      * ask {@link Clients#isAllowed} before you act for a client. {@code toCompletionStage()} turns its futures into
-     * what a filter can wait for. Its calls time out after a minute, also before the broker is ready.
+     * what a filter can wait for. Its calls time out after a minute, also before the broker is ready. The first call
+     * waits while the client's classes are loaded.
      *
      * <p>All plugins share its thread and its one connection to each broker. So callbacks must not block, and a filter
      * must not wait for it in a request of {@link Topics#CLIENT_ID}.

@@ -35,7 +35,7 @@ public final class ClusterClient {
     private final Parts parts;
     private final Lanes lanes;
     private final Appender appender;
-    private final PluginTopics topics;
+    private final TopicCalls topics;
     private final PluginStates states;
     private final PluginAdmin admin;
     private final Runnable wake = this::wake;
@@ -56,7 +56,7 @@ public final class ClusterClient {
         Executor workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), EngineThread.daemons("gregor-services-worker-"));
         parts = replaced.apply(new Parts(node, lanes, Time.SYSTEM, new Loop(this::step), Loop.pool("gregor-services-result-", 4), workers));
         appender = new Appender(parts, topic -> guards.filter(null, AclOperation.WRITE, topic).isPresent());
-        topics = new PluginTopics(parts, appender, guards, shared);
+        topics = new TopicCalls(parts, appender, guards, shared);
         states = new PluginStates(parts, appender);
         admin = new PluginAdmin(parts, shared.admin());
     }

@@ -4,6 +4,7 @@ import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.LongRun;
 import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
@@ -33,7 +34,8 @@ public class PluginServicesCases {
     @AfterEach
     void remove() {
         deployed.forEach(broker -> cluster.shell(broker, "plugin:remove " + ProbeClient.NAME));
-        Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
+        deployed.forEach(broker -> soon().until(() -> !cluster.shell(broker, "plugin:list").output().contains(ProbeClient.NAME)));
+Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
     }
 
     @Test
@@ -69,7 +71,7 @@ public class PluginServicesCases {
 
     /** It takes the time of a lease. */
     @Test
-    @EnabledIfSystemProperty(named = "gregor.it.lease", matches = "true")
+    @LongRun(property = "gregor.it.lease")
     void pausedHolderIsReplaced() {
         Map.Entry<Integer, Long> first = awaitHolder();
         cluster.topics().moveLeader(new TopicPartition("__gregor_state_probe", 0), first.getKey());

@@ -27,4 +27,16 @@ public record Following(
         @Nullable BundleContext owner,
         CompletableFuture<Void> end,
         AtomicReference<Map<TopicIdPartition, Long>> positions,
-        AtomicReference<CompletableFuture<Void>> turn) {}
+        AtomicReference<CompletableFuture<Void>> turn) {
+
+    /** By identity: the hash code of a plugin's listener may change. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(this);
+    }
+}

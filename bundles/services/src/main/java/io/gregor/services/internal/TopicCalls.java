@@ -31,13 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the plugins' appends and listeners, and passes them to the loop. Shared: any thread; the loop calls {@code step}. */
-final class PluginTopics implements Topics {
+final class TopicCalls implements Topics {
     static final int ROOM_BYTES = 32 * 1024 * 1024;
 
     /** For plugins, and again for callers. */
     static final int MAX_LISTENERS = 32;
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(PluginTopics.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(TopicCalls.class);
 
     private final Parts parts;
     private final Appender appender;
@@ -46,7 +46,7 @@ final class PluginTopics implements Topics {
     private final Semaphore room = new Semaphore(ROOM_BYTES);
     private final Map<Following, Follower> followers = new HashMap<>();
 
-    PluginTopics(Parts parts, Appender appender, Guards guards, ServicesState shared) {
+    TopicCalls(Parts parts, Appender appender, Guards guards, ServicesState shared) {
         this.parts = parts;
         this.appender = appender;
         this.guards = guards;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.api.cluster.Topics;
 import io.gregor.api.cluster.Topics.Start;
+import io.gregor.internal.resident.services.Following;
+import io.gregor.testing.Fake;
 import io.gregor.testing.FakeRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.osgi.framework.BundleContext;
 
-class PluginTopicsTest {
+class TopicCallsTest {
     private static final RequestContext CALLER = FakeRequest.context(10_000, 0, "PLAINTEXT");
 
     private final SimulatedCluster cluster = new SimulatedCluster();
@@ -101,7 +104,7 @@ class PluginTopicsTest {
     @Test
     void unansweredAppendsAreBoundedAndTimeOut() {
         cluster.held = call -> true;
-        ProducerRecord<byte[], byte[]> half = new ProducerRecord<>("t", new byte[PluginTopics.ROOM_BYTES / 2]);
+        ProducerRecord<byte[], byte[]> half = new ProducerRecord<>("t", new byte[TopicCalls.ROOM_BYTES / 2]);
         CompletionStage<RecordMetadata> first = topics.append(half);
 
         assertThat(cluster.fault(topics.append(half))).isInstanceOf(BufferExhaustedException.class);
@@ -212,8 +215,23 @@ class PluginTopicsTest {
     }
 
     @Test
+    void listenerEndsWithItsPlugin() {
+        BundleContext stopped = Fake.of(BundleContext.class, (proxy, method, arguments) -> {
+            throw new IllegalStateException("the context is no longer valid");
+        });
+        Following following = Follower.following("t", Start.EARLIEST, null, this::see, stopped);
+        node.state.followings().add(following);
+
+        write("a");
+
+        assertThat(following.end()).isCancelled();
+        assertThat(seen).isEmpty();
+        assertThat(node.state.followings()).isEmpty();
+    }
+
+    @Test
     void callersCannotUseUpTheListenersOfPlugins() {
-        List<CompletableFuture<Void>> all = Stream.generate(() -> topics.follow(CALLER, "t", Start.EARLIEST, this::see)).limit(PluginTopics.MAX_LISTENERS + 1).toList();
+        List<CompletableFuture<Void>> all = Stream.generate(() -> topics.follow(CALLER, "t", Start.EARLIEST, this::see)).limit(TopicCalls.MAX_LISTENERS + 1).toList();
 
         assertThat(all).filteredOn(CompletableFuture::isDone).hasSize(1);
         assertThat(topics.follow("t", Start.EARLIEST, this::see)).isNotDone();
