@@ -92,12 +92,18 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
 
     /** What was appended to a topic, one partition after the other. */
     public synchronized List<ConsumerRecord<byte[], byte[]>> records(String topic) {
-        return partitions(topic).stream().flatMap(partition -> log(partition).stream()).toList();
+        return partitions(topic).stream()
+                .flatMap(partition -> log(partition).stream())
+                .toList();
     }
 
     /** The values of {@link #records} as UTF-8, without tombstones. */
     public List<String> values(String topic) {
-        return records(topic).stream().map(ConsumerRecord::value).filter(Objects::nonNull).map(Utils::utf8).toList();
+        return records(topic).stream()
+                .map(ConsumerRecord::value)
+                .filter(Objects::nonNull)
+                .map(Utils::utf8)
+                .toList();
     }
 
     /** The longest time for which the client of this request was throttled; zero if it was not. */
@@ -126,7 +132,8 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
                 synchronized (FakeCluster.this) {
                     return isHeld()
                             ? FakeCluster.this.put(name, key, value)
-                            : CompletableFuture.failedFuture(new ProducerFencedException("the lease has ended: epoch=" + epoch));
+                            : CompletableFuture.failedFuture(
+                                    new ProducerFencedException("the lease has ended: epoch=" + epoch));
                 }
             }
         };
@@ -148,10 +155,21 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
         long timeMs = Objects.requireNonNullElse(record.timestamp(), Time.SYSTEM.milliseconds());
         int keyBytes = record.key() == null ? -1 : record.key().length;
         int valueBytes = record.value() == null ? -1 : record.value().length;
-        log.add(new ConsumerRecord<>(record.topic(), index, offset, timeMs, TimestampType.CREATE_TIME, keyBytes, valueBytes,
-                record.key(), record.value(), record.headers(), Optional.empty()));
+        log.add(new ConsumerRecord<>(
+                record.topic(),
+                index,
+                offset,
+                timeMs,
+                TimestampType.CREATE_TIME,
+                keyBytes,
+                valueBytes,
+                record.key(),
+                record.value(),
+                record.headers(),
+                Optional.empty()));
         followers.forEach(Runnable::run);
-        return CompletableFuture.completedFuture(new RecordMetadata(all.get(index), offset, 0, timeMs, keyBytes, valueBytes));
+        return CompletableFuture.completedFuture(
+                new RecordMetadata(all.get(index), offset, 0, timeMs, keyBytes, valueBytes));
     }
 
     @Override
@@ -162,7 +180,8 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     }
 
     @Override
-    public synchronized CompletableFuture<Void> follow(String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+    public synchronized CompletableFuture<Void> follow(
+            String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
         CompletableFuture<Void> end = new CompletableFuture<>();
         Map<TopicPartition, Integer> positions = new HashMap<>();
         BiConsumer<TopicPartition, Long> deliver = (partition, from) -> {
@@ -170,7 +189,11 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
             if (!end.isDone() && !Objects.equals(positions.put(partition, log.size()), log.size())) {
                 try {
                     listener.accept(new ConsumerRecords<>(
-                            from == log.size() ? Map.of() : Map.of(partition, log.subList(from > log.size() ? 0 : from.intValue(), log.size())),
+                            from == log.size()
+                                    ? Map.of()
+                                    : Map.of(
+                                            partition,
+                                            log.subList(from > log.size() ? 0 : from.intValue(), log.size())),
                             Map.of(partition, new OffsetAndMetadata(log.size()))));
                 } catch (RuntimeException fault) {
                     end.completeExceptionally(fault);
@@ -178,14 +201,17 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
             }
         };
         for (TopicPartition one : partitions(topic)) {
-            deliver.accept(one, start.offsets().getOrDefault(one.partition(), start.othersAtEnd() ? log(one).size() : 0L));
+            deliver.accept(
+                    one, start.offsets().getOrDefault(one.partition(), start.othersAtEnd() ? log(one).size() : 0L));
         }
-        followers.add(() -> partitions(topic).forEach(one -> deliver.accept(one, (long) positions.getOrDefault(one, 0))));
+        followers.add(
+                () -> partitions(topic).forEach(one -> deliver.accept(one, (long) positions.getOrDefault(one, 0))));
         return end;
     }
 
     @Override
-    public CompletableFuture<Void> follow(RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+    public CompletableFuture<Void> follow(
+            RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
         return follow(topic, start, records -> {
             if (!isAllowed(caller, AclOperation.READ, ResourceType.TOPIC, topic)) {
                 throw new TopicAuthorizationException(Set.of(topic));
@@ -246,7 +272,8 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     }
 
     @Override
-    public synchronized boolean isAllowed(RequestContext caller, AclOperation operation, ResourceType type, String name) {
+    public synchronized boolean isAllowed(
+            RequestContext caller, AclOperation operation, ResourceType type, String name) {
         return !denials.contains(new Denial(caller.principal, operation, type, name));
     }
 

@@ -1,6 +1,5 @@
 package io.gregor.services;
 
-import io.gregor.services.internal.Guards;
 import io.gregor.api.FiltersApis;
 import io.gregor.api.RequestFilter;
 import io.gregor.api.cluster.Clients;
@@ -10,6 +9,7 @@ import io.gregor.api.records.WrittenRecords;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.quota.ClientQuotas;
+import io.gregor.services.internal.Guards;
 import io.gregor.shared.services.PropertyValues;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import java.lang.reflect.Method;
@@ -54,7 +54,8 @@ final class CallerRules implements Clients, Guards {
     public boolean isAllowed(RequestContext caller, AclOperation operation, ResourceType type, String name) {
         RequestContext known = withKafkaApi(caller, ApiKeys.METADATA);
         // Both roles have the same authorizer.
-        return find(Authorization.class).findFirst()
+        return find(Authorization.class)
+                .findFirst()
                 .flatMap(found -> with(found, service -> service.isAllowed(known, operation, type, name)))
                 .orElse(false);
     }
@@ -64,9 +65,17 @@ final class CallerRules implements Clients, Guards {
         if (ApiKeys.hasId(caller.header.data().requestApiKey())) {
             return caller;
         }
-        return new RequestContext(new RequestHeader(api, api.latestVersion(), caller.clientId(), caller.correlationId()),
-                caller.connectionId, caller.clientAddress, caller.clientPort, caller.principal, caller.listenerName,
-                caller.securityProtocol, caller.clientInformation, caller.fromPrivilegedListener, caller.principalSerde);
+        return new RequestContext(
+                new RequestHeader(api, api.latestVersion(), caller.clientId(), caller.correlationId()),
+                caller.connectionId,
+                caller.clientAddress,
+                caller.clientPort,
+                caller.principal,
+                caller.listenerName,
+                caller.securityProtocol,
+                caller.clientInformation,
+                caller.fromPrivilegedListener,
+                caller.principalSerde);
     }
 
     @Override
@@ -77,18 +86,21 @@ final class CallerRules implements Clients, Guards {
         int timeMs = (int) (time.compareTo(MAX_THROTTLE) > 0 ? MAX_THROTTLE : time).toMillis();
         if (timeMs > 0) {
             // A context does not say which role serves it.
-            find(ClientQuotas.class).forEach(found -> with(found, quotas -> {
-                quotas.demand(caller, timeMs);
-                return true;
-            }));
+            find(ClientQuotas.class)
+                    .forEach(found -> with(found, quotas -> {
+                        quotas.demand(caller, timeMs);
+                        return true;
+                    }));
         }
     }
 
     @Override
     public void authorize(RequestContext caller, AclOperation operation, String topic) {
         if (!isAllowed(withKafkaApi(caller, api(operation)), operation, ResourceType.TOPIC, topic)) {
-            throw new TopicAuthorizationException("operation=" + operation + " on topic=" + topic + " is not allowed to principal="
-                    + caller.principal + "; an ACL would allow it", Set.of(topic));
+            throw new TopicAuthorizationException(
+                    "operation=" + operation + " on topic=" + topic + " is not allowed to principal=" + caller.principal
+                            + "; an ACL would allow it",
+                    Set.of(topic));
         }
     }
 
@@ -103,13 +115,15 @@ final class CallerRules implements Clients, Guards {
         for (ServiceReference<RecordFilter> filter : find(RecordFilter.class).toList()) {
             String name = String.join(",", texts(filter, FILTER_NAME));
             missing.remove(name);
-            if ((named.contains(name) || names(filter, topic)) && with(filter, service -> sees(service, operation)).orElse(true)) {
+            if ((named.contains(name) || names(filter, topic))
+                    && with(filter, service -> sees(service, operation)).orElse(true)) {
                 return Optional.of(name);
             }
         }
         return missing.stream().findFirst().or(() -> find(RequestFilter.class)
                 .filter(filter -> guards(filter, api(operation), topic) && (caller == null || judges(filter, caller)))
-                .map(filter -> String.valueOf(Objects.requireNonNullElse(filter.getProperty("component.name"), filter.getProperty("service.id"))))
+                .map(filter -> String.valueOf(Objects.requireNonNullElse(
+                        filter.getProperty("component.name"), filter.getProperty("service.id"))))
                 .findFirst());
     }
 
@@ -145,11 +159,16 @@ final class CallerRules implements Clients, Guards {
     private static boolean names(ServiceReference<?> filter, String topic) {
         return texts(filter, "topic").stream()
                 .filter(pattern -> !pattern.equals("*") || !topic.startsWith("__"))
-                .anyMatch(pattern -> pattern.endsWith("*") ? topic.startsWith(pattern.substring(0, pattern.length() - 1)) : pattern.equals(topic));
+                .anyMatch(pattern -> pattern.endsWith("*")
+                        ? topic.startsWith(pattern.substring(0, pattern.length() - 1))
+                        : pattern.equals(topic));
     }
 
     private static List<String> texts(ServiceReference<?> service, String property) {
-        return PropertyValues.of(service.getProperty(property)).map(value -> value.toString().strip()).filter(text -> !text.isEmpty()).toList();
+        return PropertyValues.of(service.getProperty(property))
+                .map(value -> value.toString().strip())
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     private <S> Stream<ServiceReference<S>> find(Class<S> type) {

@@ -35,7 +35,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  * no update deactivates a plugin. After this component has stopped, it serves until its successor starts. Shared: any
  * thread.
  */
-@Component(immediate = true, service = {})
+@Component(
+        immediate = true,
+        service = {})
 public final class PluginServices implements OwnNode {
     private final NodeConfig config;
     private final Slot<ServicesState> slot;
@@ -55,7 +57,8 @@ public final class PluginServices implements OwnNode {
         slot = handover.slot(ServicesState.class);
         lasting = handover.services("services");
         state = slot.left().orElseGet(ClusterClient::newState);
-        rules = new CallerRules(handover.lasting(), topic -> PluginTopicConfigs.of(image(), topic).keySet());
+        rules = new CallerRules(handover.lasting(), topic -> PluginTopicConfigs.of(image(), topic)
+                .keySet());
         client = new ClusterClient(this, rules, state);
     }
 

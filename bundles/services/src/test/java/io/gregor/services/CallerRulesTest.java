@@ -37,7 +37,10 @@ class CallerRulesTest {
     private final Map<ServiceReference<?>, Object> services = new HashMap<>();
     private final CallerRules rules = new CallerRules(
             Fake.of(BundleContext.class, (proxy, method, arguments) -> switch (method.getName()) {
-                case "getServiceReferences" -> services.keySet().stream().filter(one -> ((Class<?>) arguments[0]).isInstance(services.get(one))).toList();
+                case "getServiceReferences" ->
+                    services.keySet().stream()
+                            .filter(one -> ((Class<?>) arguments[0]).isInstance(services.get(one)))
+                            .toList();
                 case "getService" -> services.get(arguments[0]);
                 default -> true;
             }),
@@ -45,13 +48,18 @@ class CallerRulesTest {
 
     @Test
     void nothingIsAllowedBeforeThereIsAuthorization() {
-        assertThatThrownBy(() -> rules.authorize(CALLER, AclOperation.READ, "t")).isInstanceOf(TopicAuthorizationException.class);
+        assertThatThrownBy(() -> rules.authorize(CALLER, AclOperation.READ, "t"))
+                .isInstanceOf(TopicAuthorizationException.class);
     }
 
     @Test
     void authorizerCanAskForTheTypeOfANewApi() {
         List<Integer> types = new ArrayList<>();
-        add(Fake.of(Authorization.class, (proxy, method, arguments) -> types.add(((RequestContext) arguments[0]).requestType())), Map.of());
+        add(
+                Fake.of(
+                        Authorization.class,
+                        (proxy, method, arguments) -> types.add(((RequestContext) arguments[0]).requestType())),
+                Map.of());
 
         rules.authorize(CALLER, AclOperation.WRITE, "t");
         rules.isAllowed(CALLER, AclOperation.READ, ResourceType.GROUP, "g");
@@ -66,7 +74,13 @@ class CallerRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"WRITE,guarded,true", "WRITE,orders-eu,true", "WRITE,one,true", "WRITE,one-more,false", "READ,guarded,false"})
+    @CsvSource({
+        "WRITE,guarded,true",
+        "WRITE,orders-eu,true",
+        "WRITE,one,true",
+        "WRITE,one-more,false",
+        "READ,guarded,false"
+    })
     void recordFilterGuardsItsTopicsInItsDirection(AclOperation operation, String topic, boolean isGuarded) {
         add(ON_WRITE, Map.of("filter.name", "check", "topic", new String[] {"orders*", "one"}));
 
@@ -74,8 +88,17 @@ class CallerRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"api.key,1,true", "api.key,-1,true", "api.key,0,false", "filter.fails,open,false", "topic,t*,true", "topic,other,false",
-            "principal,User:ANONYMOUS,true", "principal,User:bob,false", "role,controller,false"})
+    @CsvSource({
+        "api.key,1,true",
+        "api.key,-1,true",
+        "api.key,0,false",
+        "filter.fails,open,false",
+        "topic,t*,true",
+        "topic,other,false",
+        "principal,User:ANONYMOUS,true",
+        "principal,User:bob,false",
+        "role,controller,false"
+    })
     void requestFilterGuardsIfItFailsClosed(String key, String value, boolean isGuarded) {
         Map<String, Object> properties = new HashMap<>(Map.of("api.key", new int[] {1}, "filter.fails", "closed"));
         properties.put(key, value);

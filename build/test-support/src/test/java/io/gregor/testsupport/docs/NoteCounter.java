@@ -45,8 +45,11 @@ public final class NoteCounter implements ClusterTask {
         AtomicLong count = new AtomicLong(Long.parseLong(saved.split(" ")[0]));
         Topics.Start start = new Topics.Start(Map.of(0, Long.valueOf(saved.split(" ")[1])), false);
         Future<Void> following = topics.follow("notes", start, records -> {
-            long next = records.nextOffsets().get(new TopicPartition("notes", 0)).offset();
-            lease.put("progress", count.addAndGet(records.count()) + " " + next).toCompletableFuture().join();
+            long next =
+                    records.nextOffsets().get(new TopicPartition("notes", 0)).offset();
+            lease.put("progress", count.addAndGet(records.count()) + " " + next)
+                    .toCompletableFuture()
+                    .join();
         });
         try {
             following.get();

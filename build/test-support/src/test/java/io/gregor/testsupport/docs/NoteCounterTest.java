@@ -50,6 +50,7 @@ class NoteCounterTest {
     }
 
     private void awaitProgress(String expected) {
-        await().untilAsserted(() -> assertThat(cluster.read("notes")).isCompletedWithValue(Map.of("progress", expected)));
+        await().untilAsserted(
+                        () -> assertThat(cluster.read("notes")).isCompletedWithValue(Map.of("progress", expected)));
     }
 }

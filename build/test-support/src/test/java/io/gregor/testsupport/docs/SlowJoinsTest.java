@@ -17,7 +17,8 @@ class SlowJoinsTest {
         FakeCluster cluster = new FakeCluster();
         SlowJoins filter = new SlowJoins();
         filter.clients = cluster;
-        FakeFilteredRequest join = new FakeFilteredRequest(new JoinGroupRequest.Builder(new JoinGroupRequestData()).build());
+        FakeFilteredRequest join =
+                new FakeFilteredRequest(new JoinGroupRequest.Builder(new JoinGroupRequestData()).build());
         filter.filterRequest(join);
         assertThat(cluster.throttled(join.context())).isZero();
 

@@ -87,5 +87,12 @@ public interface ClusterMetadata {
      * @param adding the replicas that a reassignment adds
      * @param removing the replicas that a reassignment removes
      */
-    record Partition(int index, int leader, int leaderEpoch, List<Integer> replicas, List<Integer> isr, List<Integer> adding, List<Integer> removing) {}
+    record Partition(
+            int index,
+            int leader,
+            int leaderEpoch,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> adding,
+            List<Integer> removing) {}
 }

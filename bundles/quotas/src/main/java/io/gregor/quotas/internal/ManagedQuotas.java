@@ -73,10 +73,11 @@ public final class ManagedQuotas implements ClientQuotas, QuotaView, AutoCloseab
 
     @Override
     public int record(ClientQuotaType type, RequestContext who, double value, long nowMs) {
- int quotaMs = isSet(type)
+        int quotaMs = isSet(type)
                 ? faults.call(
                         () -> manager(type).recordAndGetThrottleTimeMs(session(who), clientId(type, who), value, nowMs),
-                        0) : 0;
+                        0)
+                : 0;
         return type == ClientQuotaType.PRODUCE ? Math.max(quotaMs, demands.take(who)) : quotaMs;
     }
 

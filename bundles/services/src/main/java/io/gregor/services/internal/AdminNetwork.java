@@ -57,12 +57,20 @@ final class AdminNetwork extends AdminMetadataManager {
 
     /** Kafka's public factory takes fixed addresses and credentials. */
     Admin open() {
-        Object network = Proxy.newProxyInstance(KafkaClient.class.getClassLoader(), new Class<?>[] {KafkaClient.class}, this::call);
+        Object network = Proxy.newProxyInstance(
+                KafkaClient.class.getClassLoader(), new Class<?>[] {KafkaClient.class}, this::call);
         AdminClientConfig config = new AdminClientConfig(Map.of(
-                AdminClientConfig.CLIENT_ID_CONFIG, Topics.CLIENT_ID + "-" + Integer.toHexString(hashCode()),
-                AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG, ""));
+                AdminClientConfig.CLIENT_ID_CONFIG,
+                Topics.CLIENT_ID + "-" + Integer.toHexString(hashCode()),
+                AdminClientConfig.METRIC_REPORTER_CLASSES_CONFIG,
+                ""));
         try {
-            Method factory = KafkaAdminClient.class.getDeclaredMethod("createInternal", AdminClientConfig.class, AdminMetadataManager.class, KafkaClient.class, Time.class);
+            Method factory = KafkaAdminClient.class.getDeclaredMethod(
+                    "createInternal",
+                    AdminClientConfig.class,
+                    AdminMetadataManager.class,
+                    KafkaClient.class,
+                    Time.class);
             factory.setAccessible(true);
             return (Admin) factory.invoke(null, config, this, network, time);
         } catch (ReflectiveOperationException fault) {
@@ -122,7 +130,10 @@ final class AdminNetwork extends AdminMetadataManager {
     @Override
     public @Nullable Node controller() {
         return Stream.concat(Stream.of(node.id()), node.image().cluster().brokers().keySet().stream())
-                .map(this::nodeById).filter(Objects::nonNull).findFirst().orElse(null);
+                .map(this::nodeById)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     @Override

@@ -52,7 +52,8 @@ final class Append {
     }
 
     static MemoryRecords batch(List<Append> appends) {
-        SimpleRecord[] all = appends.stream().flatMap(one -> one.records.stream()).toArray(SimpleRecord[]::new);
+        SimpleRecord[] all =
+                appends.stream().flatMap(one -> one.records.stream()).toArray(SimpleRecord[]::new);
         int first = appends.get(0).sequence;
         return first == RecordBatch.NO_SEQUENCE
                 ? MemoryRecords.withRecords(Compression.NONE, all)
@@ -61,7 +62,10 @@ final class Append {
 
     void stored(long offset, long logAppendTimeMs) {
         SimpleRecord first = records.get(0);
-        result.complete(new RecordMetadata(new TopicPartition(topic, partition), offset, 0,
+        result.complete(new RecordMetadata(
+                new TopicPartition(topic, partition),
+                offset,
+                0,
                 logAppendTimeMs == RecordBatch.NO_TIMESTAMP ? first.timestamp() : logAppendTimeMs,
                 first.key() == null ? -1 : first.key().remaining(),
                 first.value() == null ? -1 : first.value().remaining()));

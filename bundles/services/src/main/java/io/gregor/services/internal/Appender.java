@@ -121,13 +121,21 @@ final class Appender {
             TopicImage topic = parts.node().image().topics().getTopic(name);
             while (topic != null && !unrouted.isEmpty()) {
                 Append next = unrouted.remove();
-                next.partition = next.partition < 0 ? choose(topic, next.records.get(0).key()) : next.partition;
-                partitions.computeIfAbsent(next.partition, index -> new PartitionQueue(name, index)).waiting.add(next);
+                next.partition =
+                        next.partition < 0 ? choose(topic, next.records.get(0).key()) : next.partition;
+                partitions
+                        .computeIfAbsent(next.partition, index -> new PartitionQueue(name, index))
+                        .waiting
+                        .add(next);
             }
-            expire(unrouted, UNKNOWN_MS, () -> new UnknownTopicOrPartitionException("topic=" + name + " does not exist; create it"));
+            expire(
+                    unrouted,
+                    UNKNOWN_MS,
+                    () -> new UnknownTopicOrPartitionException("topic=" + name + " does not exist; create it"));
             Map<Integer, List<PartitionQueue>> byLeader = new HashMap<>();
             for (PartitionQueue queue : partitions.values()) {
-                int leader = queue.dueAt(topic == null ? null : topic.partitions().get(queue.index));
+                int leader =
+                        queue.dueAt(topic == null ? null : topic.partitions().get(queue.index));
                 if (leader >= 0 && !busyBrokers.contains(leader)) {
                     byLeader.computeIfAbsent(leader, first -> new ArrayList<>()).add(queue);
                 }
@@ -167,13 +175,17 @@ final class Appender {
                 roomBytes = queue.take(topic.id(), roomBytes);
                 if (!queue.sent.isEmpty()) {
                     sent.add(queue);
-                    data.partitionData().add(new PartitionProduceData().setIndex(queue.index).setRecords(Append.batch(queue.sent)));
+                    data.partitionData()
+                            .add(new PartitionProduceData()
+                                    .setIndex(queue.index)
+                                    .setRecords(Append.batch(queue.sent)));
                 }
             }
             if (sent.isEmpty()) {
                 return;
             }
-            ProduceRequestData request = new ProduceRequestData().setAcks(ALL_ACKS).setTimeoutMs(Parts.TIMEOUT_MS);
+            ProduceRequestData request =
+                    new ProduceRequestData().setAcks(ALL_ACKS).setTimeoutMs(Parts.TIMEOUT_MS);
             request.topicData().add(data);
             busyBrokers.add(leader);
             inFlight.merge(share, 1, Integer::sum);
@@ -184,7 +196,8 @@ final class Appender {
                 inFlight.merge(share, -1, Integer::sum);
                 Map<Integer, PartitionProduceResponse> results = new HashMap<>();
                 if (response instanceof ProduceResponse produced) {
-                    produced.data().responses().forEach(one -> one.partitionResponses().forEach(result -> results.put(result.index(), result)));
+                    produced.data().responses().forEach(one -> one.partitionResponses()
+                            .forEach(result -> results.put(result.index(), result)));
                 }
                 sent.forEach(queue -> queue.answered(results.get(queue.index), fault));
             });
@@ -207,16 +220,22 @@ final class Appender {
         /** Fails what is late. Returns the broker to which the rest can go now, or -1. */
         int dueAt(@Nullable PartitionRegistration partition) {
             if (partition == null) {
-                expire(waiting, UNKNOWN_MS, () -> new UnknownTopicOrPartitionException("topic=" + topic + " has no partition=" + index));
+                expire(
+                        waiting,
+                        UNKNOWN_MS,
+                        () -> new UnknownTopicOrPartitionException("topic=" + topic + " has no partition=" + index));
                 return -1;
             }
             expire(waiting, Parts.TIMEOUT_MS, this::timeout);
-            sent.stream().takeWhile(one -> isOlder(one, Parts.TIMEOUT_MS)).forEach(one -> one.result.completeExceptionally(timeout()));
+            sent.stream()
+                    .takeWhile(one -> isOlder(one, Parts.TIMEOUT_MS))
+                    .forEach(one -> one.result.completeExceptionally(timeout()));
             return sent.isEmpty() && !waiting.isEmpty() && parts.nowMs() >= retryAtMs ? partition.leader : -1;
         }
 
         private RuntimeException timeout() {
-            return new TimeoutException("partition=" + topic + "-" + index + " has not acknowledged within timeoutMs=" + Parts.TIMEOUT_MS + ": " + reason);
+            return new TimeoutException("partition=" + topic + "-" + index + " has not acknowledged within timeoutMs="
+                    + Parts.TIMEOUT_MS + ": " + reason);
         }
 
         /** Takes the next batch, and returns the room that is left. */
@@ -259,8 +278,11 @@ final class Appender {
 
         private void refused(PartitionProduceResponse result) {
             Errors error = Errors.forCode(result.errorCode());
-            String message = result.recordErrors().stream().map(BatchIndexAndErrorMessage::batchIndexErrorMessage)
-                    .filter(Objects::nonNull).findFirst().orElse(result.errorMessage());
+            String message = result.recordErrors().stream()
+                    .map(BatchIndexAndErrorMessage::batchIndexErrorMessage)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(result.errorMessage());
             ApiException fault = Parts.fault(error, topic, message);
             if (fault instanceof RetriableException && error != Errors.CORRUPT_MESSAGE) {
                 repeatLater(String.valueOf(fault.getMessage()));

@@ -53,9 +53,17 @@ public final class ClusterClient {
     ClusterClient(OwnNode node, Guards guards, ServicesState shared, UnaryOperator<Parts> replaced) {
         this.shared = shared;
         lanes = new Lanes(node, Time.SYSTEM);
-        Executor workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), EngineThread.daemons("gregor-services-worker-"));
-        parts = replaced.apply(new Parts(node, lanes, Time.SYSTEM, new Loop(this::step), Loop.pool("gregor-services-result-", 4), workers));
-        appender = new Appender(parts, topic -> guards.filter(null, AclOperation.WRITE, topic).isPresent());
+        Executor workers = new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                EngineThread.daemons("gregor-services-worker-"));
+        parts = replaced.apply(new Parts(
+                node, lanes, Time.SYSTEM, new Loop(this::step), Loop.pool("gregor-services-result-", 4), workers));
+        appender = new Appender(
+                parts, topic -> guards.filter(null, AclOperation.WRITE, topic).isPresent());
         topics = new TopicCalls(parts, appender, guards, shared);
         states = new PluginStates(parts, appender);
         admin = new PluginAdmin(parts, shared.admin());
@@ -98,12 +106,16 @@ public final class ClusterClient {
             candidate = new TaskRun.Candidate(task);
             PluginStates.checkName(candidate.name);
         } catch (RuntimeException | LinkageError wrong) {
-            LOGGER.error("a task never runs: class={} reason={}", task.getClass().getName(), wrong.toString());
+            LOGGER.error(
+                    "a task never runs: class={} reason={}", task.getClass().getName(), wrong.toString());
             return;
         }
         if (parts.node().isBroker()) {
             candidates.put(task, candidate);
-            parts.loop().execute(() -> elections.computeIfAbsent(candidate.name, name -> new Election(parts, states, name)).candidates.add(candidate));
+            parts.loop().execute(() -> elections
+                    .computeIfAbsent(candidate.name, name -> new Election(parts, states, name))
+                    .candidates
+                    .add(candidate));
         }
     }
 
@@ -142,6 +154,7 @@ public final class ClusterClient {
     public void close() {
         isClosed = true;
         lanes.close();
-        shared.followings().forEach(following -> parts.results().execute(() -> following.end().cancel(false)));
+        shared.followings().forEach(following -> parts.results()
+                .execute(() -> following.end().cancel(false)));
     }
 }

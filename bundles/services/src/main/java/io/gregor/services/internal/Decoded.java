@@ -30,14 +30,16 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
  * @param nextOffset where reading continues
  * @param isAtEnd whether the leader had no more
  */
-record Decoded(TopicIdPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long nextOffset, boolean isAtEnd) {
+record Decoded(
+        TopicIdPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long nextOffset, boolean isAtEnd) {
     /** Of one record, and of those that are decoded at a time. A small compressed batch can exceed the heap. */
     static final int LIMIT_BYTES = 8 * 1024 * 1024;
 
     private static final int OVERHEAD_BYTES = 128;
 
     static Decoded of(TopicIdPartition partition, FetchResponseData.PartitionData data, long from) {
-        Queue<AbortedTransaction> ahead = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
+        Queue<AbortedTransaction> ahead =
+                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
         ahead.addAll(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
         Set<Long> aborting = new HashSet<>();
         List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
@@ -51,7 +53,8 @@ record Decoded(TopicIdPartition partition, List<ConsumerRecord<byte[], byte[]>> 
             if (batch.isControlBatch()) {
                 aborting.remove(batch.producerId());
             } else if (!batch.isTransactional() || !aborting.contains(batch.producerId())) {
-                try (CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING, LIMIT_BYTES)) {
+                try (CloseableIterator<Record> records =
+                        batch.streamingIterator(BufferSupplier.NO_CACHING, LIMIT_BYTES)) {
                     while (records.hasNext()) {
                         Record record = records.next();
                         if (bytes > LIMIT_BYTES) {
@@ -69,9 +72,17 @@ record Decoded(TopicIdPartition partition, List<ConsumerRecord<byte[], byte[]>> 
     }
 
     private static ConsumerRecord<byte[], byte[]> copy(TopicIdPartition partition, RecordBatch batch, Record record) {
-        return new ConsumerRecord<>(partition.topic(), partition.partition(), record.offset(), record.timestamp(),
-                batch.timestampType(), record.keySize(), record.valueSize(), Utils.toNullableArray(record.key()),
-                Utils.toNullableArray(record.value()), new RecordHeaders(record.headers()),
+        return new ConsumerRecord<>(
+                partition.topic(),
+                partition.partition(),
+                record.offset(),
+                record.timestamp(),
+                batch.timestampType(),
+                record.keySize(),
+                record.valueSize(),
+                Utils.toNullableArray(record.key()),
+                Utils.toNullableArray(record.value()),
+                new RecordHeaders(record.headers()),
                 Optional.of(batch.partitionLeaderEpoch()).filter(epoch -> epoch >= 0));
     }
 

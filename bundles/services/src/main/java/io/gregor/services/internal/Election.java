@@ -68,11 +68,10 @@ final class Election {
 
     /** A broker that shuts down releases its lease while it still can. */
     private boolean isEligible() {
-        BrokerRegistration own = parts.node().image().cluster().broker(parts.node().id());
+        BrokerRegistration own =
+                parts.node().image().cluster().broker(parts.node().id());
         return parts.node().isReady() && own != null && !own.fenced() && !own.inControlledShutdown();
     }
-
-    
 
     private CompletableFuture<Void> watch(TaskRun.Candidate candidate, StateCopy copy) {
         LeaseRecord last = copy.lease();
@@ -82,16 +81,17 @@ final class Election {
             return copy.load().thenRun(() -> {});
         }
         long epoch = last.equals(LeaseRecord.NONE) ? parts.time().milliseconds() : last.epoch() + 1;
-        return write(copy, epoch, parts.node().id() + "/" + Uuid.randomUuid(), null).thenAccept(isStored -> {
-            if (isStored) {
-                TaskRun won = new TaskRun(parts, states, candidate, copy.lease());
-                won.extend(nowMs + HOLD_MS);
-                run = won;
-                candidate.run = won;
-                logged = "";
-                parts.workers().execute(won);
-            }
-        });
+        return write(copy, epoch, parts.node().id() + "/" + Uuid.randomUuid(), null)
+                .thenAccept(isStored -> {
+                    if (isStored) {
+                        TaskRun won = new TaskRun(parts, states, candidate, copy.lease());
+                        won.extend(nowMs + HOLD_MS);
+                        run = won;
+                        candidate.run = won;
+                        logged = "";
+                        parts.workers().execute(won);
+                    }
+                });
     }
 
     private void hold(TaskRun held, StateCopy copy) {
@@ -144,10 +144,14 @@ final class Election {
     private CompletableFuture<Boolean> write(StateCopy copy, long epoch, String holder, TaskRun.@Nullable Put put) {
         int growth = put == null ? 0 : copy.growth(put.key(), put.value());
         int sequence = copy.lease().nextSequence();
-        LeaseRecord next = new LeaseRecord(epoch, DefaultRecordBatch.incrementSequence(sequence, put == null ? 1 : 2), holder);
+        LeaseRecord next =
+                new LeaseRecord(epoch, DefaultRecordBatch.incrementSequence(sequence, put == null ? 1 : 2), holder);
         SimpleRecord lease = copy.record(LeaseRecord.KEY, next.text());
         dueMs = parts.nowMs() + RENEW_MS;
-        return copy.write(put == null ? List.of(lease) : List.of(copy.record(put.key(), put.value()), lease), sequence, growth)
+        return copy.write(
+                        put == null ? List.of(lease) : List.of(copy.record(put.key(), put.value()), lease),
+                        sequence,
+                        growth)
                 .thenApply(read -> copy.lease().equals(next));
     }
 
@@ -157,7 +161,8 @@ final class Election {
             isWaiting = false;
             if (fault != null) {
                 dueMs = parts.nowMs() + RENEW_MS;
-                String reason = String.valueOf(Errors.maybeUnwrapException(fault).getMessage());
+                String reason =
+                        String.valueOf(Errors.maybeUnwrapException(fault).getMessage());
                 if (!reason.equals(logged) && !candidates.isEmpty()) {
                     LOGGER.warn("this node cannot hold task={}, and tries again: {}", name, reason);
                 }

@@ -79,9 +79,20 @@ final class Follower {
         this.sink = sink;
     }
 
-    static Following following(String topic, Topics.Start start, @Nullable RequestContext caller,
-            Consumer<ConsumerRecords<byte[], byte[]>> listener, @Nullable BundleContext owner) {
-        return new Following(topic, start, caller, listener, owner, new CompletableFuture<>(), new AtomicReference<>(),
+    static Following following(
+            String topic,
+            Topics.Start start,
+            @Nullable RequestContext caller,
+            Consumer<ConsumerRecords<byte[], byte[]>> listener,
+            @Nullable BundleContext owner) {
+        return new Following(
+                topic,
+                start,
+                caller,
+                listener,
+                owner,
+                new CompletableFuture<>(),
+                new AtomicReference<>(),
                 new AtomicReference<>(CompletableFuture.completedFuture(null)));
     }
 
@@ -111,15 +122,20 @@ final class Follower {
         }
         boolean isFirstTopic = positions().isEmpty();
         Stream.of(positions().keySet(), announced, retryAtMs.keySet(), replicas.keySet())
-                .forEach(known -> known.removeIf(partition -> !partition.topicId().equals(topic.id())));
+                .forEach(known ->
+                        known.removeIf(partition -> !partition.topicId().equals(topic.id())));
         Map<Integer, List<Asked>> byBroker = new HashMap<>();
         topic.partitions().forEach((index, registration) -> {
             TopicIdPartition partition = new TopicIdPartition(topic.id(), index, topic.name());
             long other = isFirst && following.start().othersAtEnd() ? LATEST : EARLIEST;
-            long position = positions().computeIfAbsent(partition, first -> isFirstTopic ? following.start().offsets().getOrDefault(index, other) : other);
+            long position = positions()
+                    .computeIfAbsent(
+                            partition,
+                            first -> isFirstTopic ? following.start().offsets().getOrDefault(index, other) : other);
             int broker = replicas.getOrDefault(partition, registration.leader);
             if (broker >= 0 && !busyBrokers.contains(broker) && nowMs >= retryAtMs.getOrDefault(partition, nowMs)) {
-                byBroker.computeIfAbsent(broker, first -> new ArrayList<>()).add(new Asked(partition, position, registration.leaderEpoch));
+                byBroker.computeIfAbsent(broker, first -> new ArrayList<>())
+                        .add(new Asked(partition, position, registration.leaderEpoch));
             }
         });
         byBroker.forEach(this::ask);
@@ -137,48 +153,67 @@ final class Follower {
         busyBrokers.add(broker);
         parts.call(broker, unknown.isEmpty() ? fetch(asked) : listOffsets(asked), (response, fault) -> {
             CompletableFuture<Void> taken = new CompletableFuture<>();
-            var unused = following.turn().getAndSet(taken).thenRunAsync(() -> {
-                try {
-                    take(asked, response, fault);
-                } catch (Throwable thrown) {
-                    end().completeExceptionally(thrown);
-                }
-                taken.complete(null);
-                parts.loop().execute(() -> {
-                    busyBrokers.remove(broker);
-                    dueMs = Long.MIN_VALUE;
-                });
-            }, executor);
+            var unused = following
+                    .turn()
+                    .getAndSet(taken)
+                    .thenRunAsync(
+                            () -> {
+                                try {
+                                    take(asked, response, fault);
+                                } catch (Throwable thrown) {
+                                    end().completeExceptionally(thrown);
+                                }
+                                taken.complete(null);
+                                parts.loop().execute(() -> {
+                                    busyBrokers.remove(broker);
+                                    dueMs = Long.MIN_VALUE;
+                                });
+                            },
+                            executor);
         });
     }
 
     private AbstractRequest.Builder<?> listOffsets(List<Asked> asked) {
         ListOffsetsTopic topic = new ListOffsetsTopic().setName(following.topic());
-        asked.forEach(one -> topic.partitions().add(new ListOffsetsPartition().setPartitionIndex(one.partition().partition())
-                .setCurrentLeaderEpoch(one.leaderEpoch()).setTimestamp(one.position())));
-        return ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_COMMITTED).setTargetTimes(List.of(topic));
+        asked.forEach(one -> topic.partitions()
+                .add(new ListOffsetsPartition()
+                        .setPartitionIndex(one.partition().partition())
+                        .setCurrentLeaderEpoch(one.leaderEpoch())
+                        .setTimestamp(one.position())));
+        return ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_COMMITTED)
+                .setTargetTimes(List.of(topic));
     }
 
     private AbstractRequest.Builder<?> fetch(List<Asked> asked) {
         Map<TopicPartition, FetchRequest.PartitionData> wanted = new LinkedHashMap<>();
-        asked.forEach(one -> wanted.put(one.partition().topicPartition(), new FetchRequest.PartitionData(one.partition().topicId(),
-                one.position(), FetchRequest.INVALID_LOG_START_OFFSET, FETCH_BYTES, Optional.of(one.leaderEpoch()))));
+        asked.forEach(one -> wanted.put(
+                one.partition().topicPartition(),
+                new FetchRequest.PartitionData(
+                        one.partition().topicId(),
+                        one.position(),
+                        FetchRequest.INVALID_LOG_START_OFFSET,
+                        FETCH_BYTES,
+                        Optional.of(one.leaderEpoch()))));
         int waitMs = asked.stream().allMatch(one -> announced.contains(one.partition())) ? WAIT_MS : 0;
         return FetchRequest.Builder.forConsumer(ApiKeys.FETCH.latestVersion(false), waitMs, 1, wanted)
-                .isolationLevel(IsolationLevel.READ_COMMITTED).setMaxBytes(FETCH_BYTES);
+                .isolationLevel(IsolationLevel.READ_COMMITTED)
+                .setMaxBytes(FETCH_BYTES);
     }
 
     private void take(List<Asked> asked, @Nullable AbstractResponse response, @Nullable Throwable fault) {
         Map<Integer, Consumer<Asked>> answers = new HashMap<>();
         if (response instanceof FetchResponse fetched) {
-            fetched.data().responses().forEach(topic -> topic.partitions().forEach(data -> answers.put(data.partitionIndex(), one -> deliver(one, data))));
+            fetched.data().responses().forEach(topic -> topic.partitions()
+                    .forEach(data -> answers.put(data.partitionIndex(), one -> deliver(one, data))));
         } else if (response instanceof ListOffsetsResponse listed) {
-            listed.topics().forEach(topic -> topic.partitions().forEach(data -> answers.put(data.partitionIndex(), one -> seek(one, data))));
+            listed.topics().forEach(topic -> topic.partitions()
+                    .forEach(data -> answers.put(data.partitionIndex(), one -> seek(one, data))));
         }
         String reason = fault == null ? "the response lacks the partition" : String.valueOf(fault.getMessage());
         for (Asked one : asked) {
             if (!end().isDone() && Objects.equals(positions().get(one.partition()), one.position())) {
-                answers.getOrDefault(one.partition().partition(), lacking -> retry(lacking, reason)).accept(one);
+                answers.getOrDefault(one.partition().partition(), lacking -> retry(lacking, reason))
+                        .accept(one);
             }
         }
     }

@@ -14,17 +14,12 @@ import java.util.TreeMap;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.image.ConfigurationsImage;
 import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.metadata.PartitionRegistration;
-import org.apache.kafka.storage.internals.log.LogConfig;
-import org.jspecify.annotations.Nullable;
 
 /** Shows plugins the node's metadata image. Shared: any thread. */
 public final class ImageMetadata implements ClusterMetadata {
     private final OwnNode node;
-
 
     public ImageMetadata(OwnNode node) {
         this.node = node;
@@ -51,12 +46,26 @@ public final class ImageMetadata implements ClusterMetadata {
     @Override
     public Optional<Topic> topic(String name) {
         MetadataImage image = node.image();
-        return Optional.ofNullable(image.topics().getTopic(name)).map(topic -> new Topic(name, topic.id(), Map.copyOf(ofKafka(image, name)),
-                new TreeMap<>(topic.partitions()).entrySet().stream().map(one -> partition(one.getKey(), one.getValue())).toList()));
+        return Optional.ofNullable(image.topics().getTopic(name))
+                .map(topic -> new Topic(
+                        name,
+                        topic.id(),
+                        Map.copyOf(ofKafka(image, name)),
+                        new TreeMap<>(topic.partitions())
+                                .entrySet().stream()
+                                        .map(one -> partition(one.getKey(), one.getValue()))
+                                        .toList()));
     }
 
     private static Partition partition(int index, PartitionRegistration one) {
-        return new Partition(index, one.leader, one.leaderEpoch, ids(one.replicas), ids(one.isr), ids(one.addingReplicas), ids(one.removingReplicas));
+        return new Partition(
+                index,
+                one.leader,
+                one.leaderEpoch,
+                ids(one.replicas),
+                ids(one.isr),
+                ids(one.addingReplicas),
+                ids(one.removingReplicas));
     }
 
     private static List<Integer> ids(int[] brokers) {
@@ -65,7 +74,7 @@ public final class ImageMetadata implements ClusterMetadata {
 
     @Override
     public Optional<AbstractConfig> settings(String topic, ConfigDef keys) {
-MetadataImage image = node.image();
+        MetadataImage image = node.image();
         Map<String, String> values = ofKafka(image, topic);
         values.putAll(PluginTopicConfigs.of(image, topic));
         values.keySet().retainAll(keys.names());
@@ -73,7 +82,8 @@ MetadataImage image = node.image();
     }
 
     private static Map<String, String> ofKafka(MetadataImage image, String topic) {
-        Map<String, String> values = new HashMap<>(image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        Map<String, String> values = new HashMap<>(
+                image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
         values.keySet().removeIf(PluginTopicConfigs::isOfPlugin);
         return values;
     }

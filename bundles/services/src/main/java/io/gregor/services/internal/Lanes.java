@@ -47,7 +47,8 @@ final class Lanes implements Brokers, AutoCloseable {
     @GuardedBy("this")
     private final List<Lane> lanes = new ArrayList<>();
 
-    private record Call(AbstractRequest.Builder<?> request, long sinceMs, CompletableFuture<AbstractResponse> response) {}
+    private record Call(
+            AbstractRequest.Builder<?> request, long sinceMs, CompletableFuture<AbstractResponse> response) {}
 
     Lanes(OwnNode node, Time time) {
         this.node = node;
@@ -60,7 +61,10 @@ final class Lanes implements Brokers, AutoCloseable {
         if (source == null || isClosed) {
             return CompletableFuture.failedFuture(new NetworkException("this node opens no connections now"));
         }
-        Lane lane = lanes.stream().filter(one -> one.source == source && !one.calls.containsKey(brokerId)).findFirst().orElse(null);
+        Lane lane = lanes.stream()
+                .filter(one -> one.source == source && !one.calls.containsKey(brokerId))
+                .findFirst()
+                .orElse(null);
         if (lane == null) {
             lane = new Lane(source);
             threads.newThread(lane).start();
@@ -76,7 +80,9 @@ final class Lanes implements Brokers, AutoCloseable {
     }
 
     private synchronized boolean removeIfIdle(Lane lane) {
-        return lane.calls.isEmpty() && (lane.source != node.clients() || time.hiResClockMs() - lane.usedMs > IDLE_MS) && lanes.remove(lane);
+        return lane.calls.isEmpty()
+                && (lane.source != node.clients() || time.hiResClockMs() - lane.usedMs > IDLE_MS)
+                && lanes.remove(lane);
     }
 
     private synchronized void remove(Lane lane) {
@@ -91,8 +97,15 @@ final class Lanes implements Brokers, AutoCloseable {
     /** Gives a request the client id of plugins. */
     static ClientRequest named(ClientRequest request) {
         int correlationId = request.apiKey() == ApiKeys.PRODUCE ? RequestGate.PLUGIN_APPEND : request.correlationId();
-        return new ClientRequest(request.destination(), request.requestBuilder(), correlationId, Topics.CLIENT_ID,
-                request.createdTimeMs(), true, request.requestTimeoutMs(), null);
+        return new ClientRequest(
+                request.destination(),
+                request.requestBuilder(),
+                correlationId,
+                Topics.CLIENT_ID,
+                request.createdTimeMs(),
+                true,
+                request.requestTimeoutMs(),
+                null);
     }
 
     /** Owned by its thread; others add to {@code calls}. */
@@ -137,12 +150,19 @@ final class Lanes implements Brokers, AutoCloseable {
                     client.disconnect(Integer.toString(brokerId));
                 }
             } else if (broker == null) {
-                fail(brokerId, "it is fenced, or lacks listener=" + source.listener().value());
+                fail(
+                        brokerId,
+                        "it is fenced, or lacks listener=" + source.listener().value());
             } else if (!connecting.add(brokerId) && client.connectionFailed(broker)) {
-                fail(brokerId, client.authenticationException(broker) == null ? "cannot connect" : "cannot authenticate");
+                fail(
+                        brokerId,
+                        client.authenticationException(broker) == null ? "cannot connect" : "cannot authenticate");
             } else if (client.ready(broker, nowMs)) {
                 sent.add(brokerId);
-                client.send(named(client.newClientRequest(broker.idString(), call.request(), nowMs, true, REQUEST_MS, null)), nowMs);
+                client.send(
+                        named(client.newClientRequest(
+                                broker.idString(), call.request(), nowMs, true, REQUEST_MS, null)),
+                        nowMs);
             } else if (time.hiResClockMs() - call.sinceMs() > IDLE_MS) {
                 fail(brokerId, "its connection is not ready, or is throttled");
             }
@@ -158,7 +178,9 @@ final class Lanes implements Brokers, AutoCloseable {
         }
 
         private void fail(int brokerId, String reason) {
-            end(brokerId).response().completeExceptionally(new NetworkException("no answer from broker=" + brokerId + ": " + reason));
+            end(brokerId)
+                    .response()
+                    .completeExceptionally(new NetworkException("no answer from broker=" + brokerId + ": " + reason));
         }
 
         private Call end(int brokerId) {

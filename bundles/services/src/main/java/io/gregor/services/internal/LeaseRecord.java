@@ -23,7 +23,8 @@ record LeaseRecord(long epoch, int nextSequence, String holder) {
     static Optional<LeaseRecord> parse(String text) {
         Matcher fields = FORMAT.matcher(text);
         return fields.lookingAt() && Long.parseLong(fields.group(2)) <= Integer.MAX_VALUE
-                ? Optional.of(new LeaseRecord(Long.parseLong(fields.group(1)), Integer.parseInt(fields.group(2)), fields.group(3)))
+                ? Optional.of(new LeaseRecord(
+                        Long.parseLong(fields.group(1)), Integer.parseInt(fields.group(2)), fields.group(3)))
                 : Optional.empty();
     }
 

@@ -30,7 +30,8 @@ final class Loop implements Executor {
 
     /** A pool whose threads end after an idle second. */
     static Executor pool(String prefix, int size) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(size, size, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), EngineThread.daemons(prefix));
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                size, size, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), EngineThread.daemons(prefix));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

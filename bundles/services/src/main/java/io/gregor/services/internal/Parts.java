@@ -33,7 +33,8 @@ record Parts(OwnNode node, Brokers brokers, Time time, Executor loop, Executor r
 
     /** Passes the response or the fault to the loop. */
     void call(int brokerId, AbstractRequest.Builder<?> request, BiConsumer<AbstractResponse, Throwable> then) {
-        var unused = brokers.call(brokerId, request).whenComplete((response, fault) -> loop.execute(() -> then.accept(response, fault)));
+        var unused = brokers.call(brokerId, request)
+                .whenComplete((response, fault) -> loop.execute(() -> then.accept(response, fault)));
     }
 
     /** Starts work on the loop if there is room for its bytes, and returns its result for a plugin. */
@@ -45,14 +46,17 @@ record Parts(OwnNode node, Brokers brokers, Time time, Executor loop, Executor r
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         loop.execute(() -> {
-            var unused = attempt(work).whenCompleteAsync((value, fault) -> {
-                room.release(bytes);
-                if (fault == null) {
-                    result.complete(value);
-                } else {
-                    result.completeExceptionally(Errors.maybeUnwrapException(fault));
-                }
-            }, results);
+            var unused = attempt(work)
+                    .whenCompleteAsync(
+                            (value, fault) -> {
+                                room.release(bytes);
+                                if (fault == null) {
+                                    result.complete(value);
+                                } else {
+                                    result.completeExceptionally(Errors.maybeUnwrapException(fault));
+                                }
+                            },
+                            results);
         });
         return result;
     }

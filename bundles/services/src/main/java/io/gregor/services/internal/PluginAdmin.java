@@ -34,7 +34,8 @@ final class PluginAdmin implements ClusterAdmin {
 
     @Override
     public Admin admin() {
-        return relay.updateAndGet(held -> held == null ? Relay.of(Admin.class, own()) : held).proxy();
+        return relay.updateAndGet(held -> held == null ? Relay.of(Admin.class, own()) : held)
+                .proxy();
     }
 
     private Admin own() {
@@ -71,7 +72,8 @@ final class PluginAdmin implements ClusterAdmin {
         Opened current = opened.get();
         if (current != null && parts.nowMs() - current.network().usedMs() >= idleMs) {
             opened.set(null);
-            var unused = current.admin().thenAcceptAsync(admin -> admin.close(Duration.ofMillis(idleMs)), parts.workers());
+            var unused =
+                    current.admin().thenAcceptAsync(admin -> admin.close(Duration.ofMillis(idleMs)), parts.workers());
         }
         return opened.get() != null;
     }

@@ -39,14 +39,19 @@ final class PluginStates implements ClusterState {
     public CompletionStage<Map<String, String>> read(String name) {
         StateCopy copy = copies.get(name);
         Map<String, String> loaded = copy == null ? null : copy.use();
-        return loaded != null ? CompletableFuture.completedFuture(loaded) : Parts.attempt(() -> parts.submit(room, CALL_BYTES, () -> open(name).load()));
+        return loaded != null
+                ? CompletableFuture.completedFuture(loaded)
+                : Parts.attempt(
+                        () -> parts.submit(room, CALL_BYTES, () -> open(name).load()));
     }
 
     @Override
     public CompletionStage<Void> put(String name, String key, @Nullable String value) {
         return change(key, value, () -> {
             StateCopy copy = open(name);
-            return copy.load().thenCompose(all -> copy.write(List.of(copy.record(key, value)), RecordBatch.NO_SEQUENCE, copy.growth(key, value)));
+            return copy.load()
+                    .thenCompose(all -> copy.write(
+                            List.of(copy.record(key, value)), RecordBatch.NO_SEQUENCE, copy.growth(key, value)));
         });
     }
 
@@ -66,7 +71,8 @@ final class PluginStates implements ClusterState {
 
     static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("name=" + Printable.of(name) + " must be 1 to 100 lower-case letters, digits and dashes");
+            throw new IllegalArgumentException(
+                    "name=" + Printable.of(name) + " must be 1 to 100 lower-case letters, digits and dashes");
         }
     }
 
@@ -75,7 +81,8 @@ final class PluginStates implements ClusterState {
         if (copy == null) {
             checkName(name);
             if (copies.size() >= MAX_STATES) {
-                throw new ThrottlingQuotaExceededException("name=" + name + " cannot be used: this node has states=" + MAX_STATES + " already; use keys of one state");
+                throw new ThrottlingQuotaExceededException("name=" + name + " cannot be used: this node has states="
+                        + MAX_STATES + " already; use keys of one state");
             }
             copy = new StateCopy(parts, appender, name);
             copies.put(name, copy);

@@ -44,9 +44,12 @@ final class StateCopy {
     private static final int OVERHEAD_BYTES = 128;
     private static final long RETRY_MS = 1_000;
     private static final Map<String, String> SETTINGS = Map.of(
-            TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT,
-            TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(LIMIT_BYTES),
-            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false");
+            TopicConfig.CLEANUP_POLICY_CONFIG,
+            TopicConfig.CLEANUP_POLICY_COMPACT,
+            TopicConfig.SEGMENT_BYTES_CONFIG,
+            Integer.toString(LIMIT_BYTES),
+            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
+            "false");
 
     private final Parts parts;
     private final Appender appender;
@@ -111,7 +114,8 @@ final class StateCopy {
     int growth(String key, @Nullable String value) {
         int more = Math.max(0, bytes(key, value) - bytes(key, entries.get(key)));
         if (more > 0 && bytes + unconfirmedBytes + more > LIMIT_BYTES) {
-            throw new RecordTooLargeException("topic=" + topic + " would exceed limitBytes=" + LIMIT_BYTES + "; remove keys");
+            throw new RecordTooLargeException(
+                    "topic=" + topic + " would exceed limitBytes=" + LIMIT_BYTES + "; remove keys");
         }
         return more;
     }
@@ -128,7 +132,8 @@ final class StateCopy {
         unconfirmedBytes += growth;
         writes++;
         return appender.add(append)
-                .thenCompose(stored -> Objects.equals(append.topicId, topicId) ? await(stored.offset() + records.size()) : load())
+                .thenCompose(stored ->
+                        Objects.equals(append.topicId, topicId) ? await(stored.offset() + records.size()) : load())
                 .whenComplete((all, fault) -> {
                     unconfirmedBytes -= growth;
                     writes--;
@@ -169,7 +174,10 @@ final class StateCopy {
             if (loaded != null && position >= next.offset()) {
                 waits.remove().done().complete(entries);
             } else if (parts.nowMs() - Math.max(unreadyMs, next.sinceMs()) >= Parts.TIMEOUT_MS) {
-                waits.remove().done().completeExceptionally(new TimeoutException("topic=" + topic + " was not read within timeoutMs=" + Parts.TIMEOUT_MS + ": " + problem));
+                waits.remove()
+                        .done()
+                        .completeExceptionally(new TimeoutException("topic=" + topic + " was not read within timeoutMs="
+                                + Parts.TIMEOUT_MS + ": " + problem));
             } else {
                 return;
             }
@@ -177,19 +185,26 @@ final class StateCopy {
     }
 
     private void create() {
-        CreatableTopic wanted = new CreatableTopic().setName(topic).setNumPartitions(1).setReplicationFactor(parts.node().stateReplicas());
-        SETTINGS.forEach((key, value) -> wanted.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
+        CreatableTopic wanted = new CreatableTopic()
+                .setName(topic)
+                .setNumPartitions(1)
+                .setReplicationFactor(parts.node().stateReplicas());
+        SETTINGS.forEach((key, value) ->
+                wanted.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(Parts.TIMEOUT_MS);
         request.topics().add(wanted);
         retryAtMs = Long.MAX_VALUE;
         parts.call(parts.node().id(), new CreateTopicsRequest.Builder(request), (response, fault) -> {
-            CreatableTopicResult result = response instanceof CreateTopicsResponse created ? created.data().topics().find(topic) : null;
+            CreatableTopicResult result = response instanceof CreateTopicsResponse created
+                    ? created.data().topics().find(topic)
+                    : null;
             Errors error = result == null ? Errors.NETWORK_EXCEPTION : Errors.forCode(result.errorCode());
             boolean exists = error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS;
             retryAtMs = parts.nowMs() + (exists ? Parts.TICK_MS : RETRY_MS);
             if (!exists) {
                 ApiException refusal = Parts.fault(error, topic, result == null ? null : result.errorMessage());
-                problem = "it cannot be created with offsets.topic.replication.factor=" + wanted.replicationFactor() + ": " + refusal.getMessage();
+                problem = "it cannot be created with offsets.topic.replication.factor=" + wanted.replicationFactor()
+                        + ": " + refusal.getMessage();
                 if (!(refusal instanceof RetriableException) && error != Errors.INVALID_REPLICATION_FACTOR) {
                     drop(refusal);
                 }
@@ -198,12 +213,19 @@ final class StateCopy {
     }
 
     private void follow(MetadataImage image, TopicImage found) {
-        String policy = image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)).get(TopicConfig.CLEANUP_POLICY_CONFIG);
+        String policy = image.configs()
+                .configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .get(TopicConfig.CLEANUP_POLICY_CONFIG);
         if (!TopicConfig.CLEANUP_POLICY_COMPACT.equals(policy)) {
-            drop(new InvalidConfigurationException("topic=" + topic + " would lose its state; set cleanup.policy=compact on it"));
+            drop(new InvalidConfigurationException(
+                    "topic=" + topic + " would lose its state; set cleanup.policy=compact on it"));
             return;
         }
-        Follower next = new Follower(parts, Follower.following(topic, Topics.Start.EARLIEST, null, none -> {}, null), parts.loop(), this::apply);
+        Follower next = new Follower(
+                parts,
+                Follower.following(topic, Topics.Start.EARLIEST, null, none -> {}, null),
+                parts.loop(),
+                this::apply);
         var unused = next.end().exceptionally(fault -> {
             retryAtMs = parts.nowMs() + RETRY_MS;
             drop(fault);
@@ -214,13 +236,14 @@ final class StateCopy {
     }
 
     private void apply(Decoded decoded) {
-        if (decoded.partition().partition() != 0 || !decoded.partition().topicId().equals(topicId)) {
+        if (decoded.partition().partition() != 0
+                || !decoded.partition().topicId().equals(topicId)) {
             return;
         }
         if (decoded.nextOffset() < position) {
             throw new UnknownTopicIdException("topic=" + topic + " has lost records, and is read anew");
         }
-        
+
         for (ConsumerRecord<byte[], byte[]> record : decoded.records()) {
             if (record.key() != null) {
                 set(Utils.utf8(record.key()), record.value() == null ? null : Utils.utf8(record.value()));
@@ -241,7 +264,8 @@ final class StateCopy {
             entries = value == null ? entries.minus(key) : entries.plus(key, value);
         }
         if (bytes > LOAD_LIMIT_BYTES) {
-            throw new RecordTooLargeException("topic=" + topic + " exceeds limitBytes=" + LOAD_LIMIT_BYTES + "; delete it, or compact keys away");
+            throw new RecordTooLargeException(
+                    "topic=" + topic + " exceeds limitBytes=" + LOAD_LIMIT_BYTES + "; delete it, or compact keys away");
         }
     }
 

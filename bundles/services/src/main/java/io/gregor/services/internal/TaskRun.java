@@ -89,7 +89,9 @@ final class TaskRun implements ClusterTask.Lease, Runnable {
     void awaitReturn(long limitMs) {
         try {
             if (!returned.await(limitMs, TimeUnit.MILLISECONDS)) {
-                LOGGER.warn("task={} ignores its interrupt; this node runs no other version until it returns", candidate.name);
+                LOGGER.warn(
+                        "task={} ignores its interrupt; this node runs no other version until it returns",
+                        candidate.name);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

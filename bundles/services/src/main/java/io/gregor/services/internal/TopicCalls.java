@@ -70,10 +70,15 @@ final class TopicCalls implements Topics {
 
     private CompletableFuture<RecordMetadata> submit(ProducerRecord<byte[], byte[]> record, Runnable check) {
         Topic.validate(record.topic());
-        long timeMs = Objects.requireNonNullElse(record.timestamp(), parts.time().milliseconds());
+        long timeMs =
+                Objects.requireNonNullElse(record.timestamp(), parts.time().milliseconds());
         // A header of a request can still point into its receive buffer.
-        Header[] headers = Stream.of(record.headers().toArray()).map(header -> new RecordHeader(header.key(), header.value())).toArray(Header[]::new);
-        Append append = new Append(record.topic(), Objects.requireNonNullElse(record.partition(), -1),
+        Header[] headers = Stream.of(record.headers().toArray())
+                .map(header -> new RecordHeader(header.key(), header.value()))
+                .toArray(Header[]::new);
+        Append append = new Append(
+                record.topic(),
+                Objects.requireNonNullElse(record.partition(), -1),
                 List.of(new SimpleRecord(timeMs, record.key(), record.value(), headers)));
         if (append.bytes > ROOM_BYTES) {
             throw new RecordTooLargeException("sizeBytes=" + append.bytes + " must be <= " + ROOM_BYTES);
@@ -83,18 +88,23 @@ final class TopicCalls implements Topics {
     }
 
     @Override
-    public CompletableFuture<Void> follow(String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+    public CompletableFuture<Void> follow(
+            String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
         return Parts.attempt(() -> add(Follower.following(topic, start, null, listener, owner(listener))));
     }
 
     @Override
-    public CompletableFuture<Void> follow(RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
-        return Parts.attempt(() -> add(Follower.following(topic, start, Objects.requireNonNull(caller, "caller"), listener, owner(listener))));
+    public CompletableFuture<Void> follow(
+            RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+        return Parts.attempt(() -> add(
+                Follower.following(topic, start, Objects.requireNonNull(caller, "caller"), listener, owner(listener))));
     }
 
     private static @Nullable BundleContext owner(Object listener) {
         Bundle bundle = FrameworkUtil.getBundle(listener.getClass());
-        return bundle == null ? null : Objects.requireNonNull(bundle.getBundleContext(), "the listener's bundle has stopped");
+        return bundle == null
+                ? null
+                : Objects.requireNonNull(bundle.getBundleContext(), "the listener's bundle has stopped");
     }
 
     private CompletableFuture<Void> add(Following following) {
@@ -103,9 +113,12 @@ final class TopicCalls implements Topics {
         Objects.requireNonNull(following.start(), "start");
         check(following);
         synchronized (this) {
-            long alike = shared.followings().stream().filter(other -> (other.caller() == null) == (following.caller() == null)).count();
+            long alike = shared.followings().stream()
+                    .filter(other -> (other.caller() == null) == (following.caller() == null))
+                    .count();
             if (alike >= MAX_LISTENERS) {
-                throw new ThrottlingQuotaExceededException("topic=" + following.topic() + " cannot be followed: this node has listeners=" + alike + " already; cancel one");
+                throw new ThrottlingQuotaExceededException("topic=" + following.topic()
+                        + " cannot be followed: this node has listeners=" + alike + " already; cancel one");
             }
             shared.followings().add(following);
         }

@@ -22,7 +22,11 @@ class DecodedTest {
 
     @Test
     void skipsAbortedRecordsAndMarkers() {
-        FetchResponseData.PartitionData data = data(transactional(0), marker(1, ControlRecordType.ABORT), transactional(2), marker(3, ControlRecordType.COMMIT))
+        FetchResponseData.PartitionData data = data(
+                        transactional(0),
+                        marker(1, ControlRecordType.ABORT),
+                        transactional(2),
+                        marker(3, ControlRecordType.COMMIT))
                 .setAbortedTransactions(List.of(new FetchResponseData.AbortedTransaction().setProducerId(7)));
 
         Decoded decoded = Decoded.of(PARTITION, data, 0);
@@ -42,13 +46,16 @@ class DecodedTest {
 
     @Test
     void refusesARecordAboveTheLimit() {
-        var data = data(MemoryRecords.withRecords(Compression.gzip().build(), new SimpleRecord(new byte[Decoded.LIMIT_BYTES + 1])));
+        var data = data(MemoryRecords.withRecords(
+                Compression.gzip().build(), new SimpleRecord(new byte[Decoded.LIMIT_BYTES + 1])));
 
-        assertThatThrownBy(() -> Decoded.of(PARTITION, data, 0)).hasMessageContaining(Integer.toString(Decoded.LIMIT_BYTES));
+        assertThatThrownBy(() -> Decoded.of(PARTITION, data, 0))
+                .hasMessageContaining(Integer.toString(Decoded.LIMIT_BYTES));
     }
 
     private static MemoryRecords transactional(int offset) {
-        return MemoryRecords.withTransactionalRecords(offset, Compression.NONE, 7, (short) 0, 0, 0, new SimpleRecord(new byte[1]));
+        return MemoryRecords.withTransactionalRecords(
+                offset, Compression.NONE, 7, (short) 0, 0, 0, new SimpleRecord(new byte[1]));
     }
 
     private static MemoryRecords marker(int offset, ControlRecordType type) {

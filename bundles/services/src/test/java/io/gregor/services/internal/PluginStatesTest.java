@@ -51,7 +51,10 @@ class PluginStatesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"INVALID_REPLICATION_FACTOR,offsets.topic.replication.factor=3", "TOPIC_AUTHORIZATION_FAILED,super.users"})
+    @CsvSource({
+        "INVALID_REPLICATION_FACTOR,offsets.topic.replication.factor=3",
+        "TOPIC_AUTHORIZATION_FAILED,super.users"
+    })
     void saysWhyTheTopicCannotBeCreated(Errors error, String advice) {
         cluster.creation = error;
 
@@ -72,7 +75,8 @@ class PluginStatesTest {
     void refusesBadNamesKeysAndSizes() {
         assertThat(cluster.fault(state.read("A b"))).hasMessageContaining("name=A b must be");
         assertThat(cluster.fault(state.put("s", LeaseRecord.KEY, "1"))).hasMessageContaining("must not begin with __");
-        assertThat(cluster.fault(state.put("s", "a", "x".repeat(PluginStates.ENTRY_BYTES)))).isInstanceOf(RecordTooLargeException.class);
+        assertThat(cluster.fault(state.put("s", "a", "x".repeat(PluginStates.ENTRY_BYTES))))
+                .isInstanceOf(RecordTooLargeException.class);
     }
 
     @Test

@@ -87,7 +87,8 @@ final class SimulatedCluster {
 
     record Call(int from, int to, AbstractRequest request, long sinceMs, CompletableFuture<AbstractResponse> response) {
         boolean writes(String prefix) {
-            return request instanceof ProduceRequest produce && produce.data().topicData().iterator().next().name().startsWith(prefix);
+            return request instanceof ProduceRequest produce
+                    && produce.data().topicData().iterator().next().name().startsWith(prefix);
         }
     }
 
@@ -110,29 +111,47 @@ final class SimulatedCluster {
                 calls.add(call);
                 return call.response();
             };
-            client = new ClusterClient(this, this, state, real -> new Parts(this, network, time, work::add, work::add,
-                    task -> (task instanceof TaskRun ? real.workers() : (Executor) work::add).execute(task)));
+            client = new ClusterClient(
+                    this,
+                    this,
+                    state,
+                    real -> new Parts(this, network, time, work::add, work::add, task -> (task instanceof TaskRun
+                                    ? real.workers()
+                                    : (Executor) work::add)
+                            .execute(task)));
             versions.add(client);
             client.takeOver();
         }
 
         @Override
-        public int id() { return id; }
+        public int id() {
+            return id;
+        }
 
         @Override
-        public boolean isBroker() { return isBroker; }
+        public boolean isBroker() {
+            return isBroker;
+        }
 
         @Override
-        public boolean isReady() { return isReady; }
+        public boolean isReady() {
+            return isReady;
+        }
 
         @Override
-        public MetadataImage image() { return image; }
+        public MetadataImage image() {
+            return image;
+        }
 
         @Override
-        public BrokerClients clients() { return null; }
+        public BrokerClients clients() {
+            return null;
+        }
 
         @Override
-        public short stateReplicas() { return 3; }
+        public short stateReplicas() {
+            return 3;
+        }
 
         @Override
         public void authorize(RequestContext caller, AclOperation operation, String topic) {
@@ -166,11 +185,20 @@ final class SimulatedCluster {
     }
 
     void addPartition(String topic, int index) {
-        apply(new PartitionRecord().setTopicId(id(topic)).setPartitionId(index).setReplicas(List.of(1, 2)).setIsr(List.of(1, 2)).setLeader(1));
+        apply(new PartitionRecord()
+                .setTopicId(id(topic))
+                .setPartitionId(index)
+                .setReplicas(List.of(1, 2))
+                .setIsr(List.of(1, 2))
+                .setLeader(1));
     }
 
     void set(String topic, String key, String value) {
-        apply(new ConfigRecord().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName(topic).setName(key).setValue(value));
+        apply(new ConfigRecord()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(topic)
+                .setName(key)
+                .setValue(value));
     }
 
     void delete(String topic) {
@@ -178,7 +206,10 @@ final class SimulatedCluster {
     }
 
     void moveLeader(String topic, int leader) {
-        apply(new PartitionChangeRecord().setTopicId(id(topic)).setPartitionId(0).setLeader(leader));
+        apply(new PartitionChangeRecord()
+                .setTopicId(id(topic))
+                .setPartitionId(0)
+                .setLeader(leader));
     }
 
     private Uuid id(String topic) {
@@ -228,12 +259,26 @@ final class SimulatedCluster {
     }
 
     private boolean answer(Call call) {
-        AbstractResponse response = switch (call.request().apiKey()) {
-            case PRODUCE -> produce(call.to(), ((ProduceRequest) call.request()).data().topicData().iterator().next());
-            case FETCH -> fetch((FetchRequest) call.request(), call.sinceMs());
-            case LIST_OFFSETS -> offsets(((ListOffsetsRequest) call.request()).topics().get(0));
-            default -> create(((CreateTopicsRequest) call.request()).data().topics().iterator().next());
-        };
+        AbstractResponse response =
+                switch (call.request().apiKey()) {
+                    case PRODUCE ->
+                        produce(
+                                call.to(),
+                                ((ProduceRequest) call.request())
+                                        .data()
+                                        .topicData()
+                                        .iterator()
+                                        .next());
+                    case FETCH -> fetch((FetchRequest) call.request(), call.sinceMs());
+                    case LIST_OFFSETS ->
+                        offsets(((ListOffsetsRequest) call.request()).topics().get(0));
+                    default ->
+                        create(((CreateTopicsRequest) call.request())
+                                .data()
+                                .topics()
+                                .iterator()
+                                .next());
+                };
         return response != null && call.response().complete(response);
     }
 
@@ -252,9 +297,13 @@ final class SimulatedCluster {
         for (PartitionProduceData one : topic.partitionData()) {
             MemoryRecords records = (MemoryRecords) one.records();
             PartitionRegistration partition = image.topics().getPartition(topic.topicId(), one.index());
-            Errors error = partition == null || partition.leader != broker ? Errors.NOT_LEADER_OR_FOLLOWER : verdict.apply(records);
-            PartitionProduceResponse result = new PartitionProduceResponse().setIndex(one.index()).setErrorCode(error.code());
-            results.partitionResponses().add(error == Errors.NONE ? store(log(topic.topicId(), one.index()), records, result) : result);
+            Errors error = partition == null || partition.leader != broker
+                    ? Errors.NOT_LEADER_OR_FOLLOWER
+                    : verdict.apply(records);
+            PartitionProduceResponse result =
+                    new PartitionProduceResponse().setIndex(one.index()).setErrorCode(error.code());
+            results.partitionResponses()
+                    .add(error == Errors.NONE ? store(log(topic.topicId(), one.index()), records, result) : result);
         }
         ProduceResponseData data = new ProduceResponseData();
         data.responses().add(results);
@@ -262,10 +311,14 @@ final class SimulatedCluster {
     }
 
     /** Like a log, it knows a retry by its sequences alone. */
-    private static PartitionProduceResponse store(List<MemoryRecords> log, MemoryRecords records, PartitionProduceResponse result) {
+    private static PartitionProduceResponse store(
+            List<MemoryRecords> log, MemoryRecords records, PartitionProduceResponse result) {
         MutableRecordBatch batch = records.batches().iterator().next();
         int expected = 0;
-        for (RecordBatch earlier : log.stream().map(MemoryRecords::firstBatch).filter(RecordBatch::hasProducerId).toList()) {
+        for (RecordBatch earlier : log.stream()
+                .map(MemoryRecords::firstBatch)
+                .filter(RecordBatch::hasProducerId)
+                .toList()) {
             if (earlier.baseSequence() == batch.baseSequence() && earlier.lastSequence() == batch.lastSequence()) {
                 return result.setBaseOffset(earlier.baseOffset());
             }
@@ -285,8 +338,13 @@ final class SimulatedCluster {
 
     private AbstractResponse offsets(ListOffsetsTopic topic) {
         ListOffsetsTopicResponse results = new ListOffsetsTopicResponse();
-        topic.partitions().forEach(one -> results.partitions().add(new ListOffsetsPartitionResponse().setPartitionIndex(one.partitionIndex())
-                .setOffset(one.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP ? endOf(log(id(topic.name()), one.partitionIndex())) : 0)));
+        topic.partitions().forEach(one -> results.partitions()
+                .add(new ListOffsetsPartitionResponse()
+                        .setPartitionIndex(one.partitionIndex())
+                        .setOffset(
+                                one.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP
+                                        ? endOf(log(id(topic.name()), one.partitionIndex()))
+                                        : 0)));
         return new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(List.of(results)));
     }
 
@@ -297,9 +355,16 @@ final class SimulatedCluster {
         for (var one : topic.partitions()) {
             List<MemoryRecords> log = log(topic.topicId(), one.partition());
             isDue |= one.fetchOffset() != endOf(log);
-            results.partitions().add(new FetchResponseData.PartitionData().setPartitionIndex(one.partition()).setLastStableOffset(endOf(log))
-                    .setErrorCode((one.fetchOffset() > endOf(log) ? Errors.OFFSET_OUT_OF_RANGE : Errors.NONE).code())
-                    .setRecords(log.stream().filter(batch -> batch.firstBatch().lastOffset() >= one.fetchOffset()).findFirst().orElse(MemoryRecords.EMPTY)));
+            results.partitions()
+                    .add(new FetchResponseData.PartitionData()
+                            .setPartitionIndex(one.partition())
+                            .setLastStableOffset(endOf(log))
+                            .setErrorCode(
+                                    (one.fetchOffset() > endOf(log) ? Errors.OFFSET_OUT_OF_RANGE : Errors.NONE).code())
+                            .setRecords(log.stream()
+                                    .filter(batch -> batch.firstBatch().lastOffset() >= one.fetchOffset())
+                                    .findFirst()
+                                    .orElse(MemoryRecords.EMPTY)));
         }
         return isDue ? FetchResponse.of(new FetchResponseData().setResponses(List.of(results))) : null;
     }

@@ -67,7 +67,9 @@ class TopicCallsTest {
 
     @Test
     void badRecordFailsAlone() {
-        cluster.verdict = records -> Utils.toList(records.records()).stream().anyMatch(one -> one.valueSize() > 1) ? Errors.INVALID_RECORD : Errors.NONE;
+        cluster.verdict = records -> Utils.toList(records.records()).stream().anyMatch(one -> one.valueSize() > 1)
+                ? Errors.INVALID_RECORD
+                : Errors.NONE;
         append("t", "a");
         CompletionStage<RecordMetadata> bad = append("t", "bad");
 
@@ -98,7 +100,9 @@ class TopicCallsTest {
     void timeoutNamesTheLastError() {
         cluster.verdict = records -> Errors.NOT_ENOUGH_REPLICAS;
 
-        assertThat(cluster.fault(append("t", "a"))).isInstanceOf(TimeoutException.class).hasMessageContaining("in-sync replicas");
+        assertThat(cluster.fault(append("t", "a")))
+                .isInstanceOf(TimeoutException.class)
+                .hasMessageContaining("in-sync replicas");
     }
 
     @Test
@@ -126,7 +130,8 @@ class TopicCallsTest {
     @Test
     void mistakesAreNamed() {
         assertThat(cluster.fault(append("missing", "a"))).hasMessage("topic=missing does not exist; create it");
-        assertThat(cluster.fault(topics.append(new ProducerRecord<>("t", 7, null, null)))).hasMessage("topic=t has no partition=7");
+        assertThat(cluster.fault(topics.append(new ProducerRecord<>("t", 7, null, null))))
+                .hasMessage("topic=t has no partition=7");
         assertThat(cluster.fault(append("no name", "a"))).isInstanceOf(InvalidTopicException.class);
         node.isBroker = false;
         assertThat(cluster.fault(append("t", "a"))).hasMessageContaining("has no broker role");
@@ -153,7 +158,8 @@ class TopicCallsTest {
         (isAcl ? cluster.denied : cluster.filtered).add("t");
         write("secret");
 
-        assertThat(cluster.fault(following)).isInstanceOf(isAcl ? TopicAuthorizationException.class : PolicyViolationException.class);
+        assertThat(cluster.fault(following))
+                .isInstanceOf(isAcl ? TopicAuthorizationException.class : PolicyViolationException.class);
         assertThat(seen).containsExactly("open");
     }
 
@@ -231,7 +237,9 @@ class TopicCallsTest {
 
     @Test
     void callersCannotUseUpTheListenersOfPlugins() {
-        List<CompletableFuture<Void>> all = Stream.generate(() -> topics.follow(CALLER, "t", Start.EARLIEST, this::see)).limit(TopicCalls.MAX_LISTENERS + 1).toList();
+        List<CompletableFuture<Void>> all = Stream.generate(() -> topics.follow(CALLER, "t", Start.EARLIEST, this::see))
+                .limit(TopicCalls.MAX_LISTENERS + 1)
+                .toList();
 
         assertThat(all).filteredOn(CompletableFuture::isDone).hasSize(1);
         assertThat(topics.follow("t", Start.EARLIEST, this::see)).isNotDone();

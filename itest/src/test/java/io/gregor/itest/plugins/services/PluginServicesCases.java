@@ -28,14 +28,16 @@ public class PluginServicesCases {
         for (int broker : deployed) {
             ProbeClient.deploy(cluster.spec(broker).home(), "1.0.0");
         }
-        deployed.forEach(broker -> soon().until(() -> cluster.shell(broker, "plugin:list state=live").output().contains(ProbeClient.NAME)));
+        deployed.forEach(broker -> soon().until(() ->
+                cluster.shell(broker, "plugin:list state=live").output().contains(ProbeClient.NAME)));
     }
 
     @AfterEach
     void remove() {
         deployed.forEach(broker -> cluster.shell(broker, "plugin:remove " + ProbeClient.NAME));
-        deployed.forEach(broker -> soon().until(() -> !cluster.shell(broker, "plugin:list").output().contains(ProbeClient.NAME)));
-Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
+        deployed.forEach(broker -> soon().until(
+                        () -> !cluster.shell(broker, "plugin:list").output().contains(ProbeClient.NAME)));
+        Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
     }
 
     @Test
@@ -47,7 +49,9 @@ Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
 
         cluster.topics().moveLeader(partition, 3);
         assertThat(call(1, "append elsewhere b")).isEqualTo("elsewhere-0@1");
-        assertThat(cluster.shell(3, "listener:set REPLICATION address=127.0.0.1:" + GregorProcess.freePort()).status()).isZero();
+        assertThat(cluster.shell(3, "listener:set REPLICATION address=127.0.0.1:" + GregorProcess.freePort())
+                        .status())
+                .isZero();
         assertThat(call(1, "append elsewhere c")).isEqualTo("elsewhere-0@2");
 
         soon().untilAsserted(() -> assertThat(call(1, "seen elsewhere")).isEqualTo("a b c"));
@@ -66,7 +70,9 @@ Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
 
         Map.Entry<Integer, Long> next = awaitSuccessor(first);
         assertThat(call(next.getKey(), "read colour")).isEqualTo("green");
-        assertThat(deployed).filteredOn(broker -> cluster.logText(broker).contains("runs task=probe epoch=" + next.getValue())).hasSize(1);
+        assertThat(deployed)
+                .filteredOn(broker -> cluster.logText(broker).contains("runs task=probe epoch=" + next.getValue()))
+                .hasSize(1);
     }
 
     /** It takes the time of a lease. */
@@ -90,13 +96,19 @@ Waits.get(cluster.admin().deleteTopics(List.of("__gregor_state_probe")).all());
     private Map.Entry<Integer, Long> awaitSuccessor(Map.Entry<Integer, Long> first) {
         Map.Entry<Integer, Long> next = awaitHolder();
         assertThat(next.getValue()).isGreaterThan(first.getValue());
-        assertThat(call(next.getKey(), "read epochs")).containsSubsequence(first.getValue() + " ", next.getValue() + " ");
+        assertThat(call(next.getKey(), "read epochs"))
+                .containsSubsequence(first.getValue() + " ", next.getValue() + " ");
         return next;
     }
 
     private Map.Entry<Integer, Long> awaitHolder() {
-        return soon().until(() -> deployed.stream().map(broker -> Map.entry(broker, Long.valueOf(call(broker, "epoch")))).filter(held -> held.getValue() > 0).toList(),
-                holders -> holders.size() == 1).get(0);
+        return soon().until(
+                        () -> deployed.stream()
+                                .map(broker -> Map.entry(broker, Long.valueOf(call(broker, "epoch"))))
+                                .filter(held -> held.getValue() > 0)
+                                .toList(),
+                        holders -> holders.size() == 1)
+                .get(0);
     }
 
     private String call(int broker, String command) {

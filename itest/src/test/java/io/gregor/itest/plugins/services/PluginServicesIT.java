@@ -48,7 +48,10 @@ class PluginServicesIT {
     @BeforeAll
     void start(@TempDir Path home) throws IOException {
         ProbeClient.deploy(home, "1.0.0");
-        node = GregorProcess.start(home, "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer", "allow.everyone.if.no.acl.found=true");
+        node = GregorProcess.start(
+                home,
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found=true");
         admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()));
         assertThat(call("early")).as("what it has asked for in its activation").startsWith("{");
     }
@@ -67,7 +70,8 @@ class PluginServicesIT {
         call("create private");
         assertThat(call("append private first")).isEqualTo("private-0@0");
 
-        get(admin.createAcls(List.of(acl("*", AclPermissionType.ALLOW), acl("127.0.0.2", AclPermissionType.DENY))).all());
+        get(admin.createAcls(List.of(acl("*", AclPermissionType.ALLOW), acl("127.0.0.2", AclPermissionType.DENY)))
+                .all());
 
         awaitAnswer("may-read private", "false");
         assertThat(call("append private second")).startsWith("TOPIC_AUTHORIZATION_FAILED: operation=WRITE");
@@ -120,7 +124,9 @@ class PluginServicesIT {
 
     @Test
     void pluginWorksOnThroughAnUpdate(@TempDir Path releases) throws IOException {
-        Path next = NextRelease.in(releases, "9.0.1").changing(List.of("services", "metadata")).directory();
+        Path next = NextRelease.in(releases, "9.0.1")
+                .changing(List.of("services", "metadata"))
+                .directory();
         long epoch = awaitEpochAbove(0);
         String instance = call("instance");
         call("create steady");
@@ -144,20 +150,29 @@ class PluginServicesIT {
     }
 
     private void guard(String topic) {
-        get(admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("filter.letters.topic", "letters", "retention.ms", "-1")))).all());
-        soon().untilAsserted(() -> assertThat(call("topic " + topic)).contains("settings={retention.ms=-1}", "{filter.letters.topic=letters}"));
-        get(admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest())).all());
+        get(admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)
+                        .configs(Map.of("filter.letters.topic", "letters", "retention.ms", "-1"))))
+                .all());
+        soon().untilAsserted(() -> assertThat(call("topic " + topic))
+                .contains("settings={retention.ms=-1}", "{filter.letters.topic=letters}"));
+        get(admin.listOffsets(Map.of(new TopicPartition(topic, 0), OffsetSpec.latest()))
+                .all());
     }
 
     private static ProduceRequest produce(String value, int acks) {
         ProduceRequestData data = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(30_000);
-        data.topicData().add(new TopicProduceData().setName("throttled").setPartitionData(List.of(
-                new PartitionProduceData().setRecords(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value.getBytes(UTF_8)))))));
+        data.topicData()
+                .add(new TopicProduceData()
+                        .setName("throttled")
+                        .setPartitionData(List.of(new PartitionProduceData()
+                                .setRecords(MemoryRecords.withRecords(
+                                        Compression.NONE, new SimpleRecord(value.getBytes(UTF_8)))))));
         return ProduceRequest.builder(data).build((short) 12);
     }
 
     private static AclBinding acl(String host, AclPermissionType permission) {
-        return new AclBinding(new ResourcePattern(ResourceType.TOPIC, "private", PatternType.LITERAL),
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "private", PatternType.LITERAL),
                 new AccessControlEntry("User:ANONYMOUS", host, AclOperation.ALL, permission));
     }
 

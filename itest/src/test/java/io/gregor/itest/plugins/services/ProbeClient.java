@@ -23,7 +23,8 @@ import org.osgi.framework.Constants;
 final class ProbeClient {
     static final String NAME = "io.gregor.itest.probe";
 
-    private static final String COMPONENT = """
+    private static final String COMPONENT =
+            """
             <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.3.0" name="probe">
               <implementation class="io.gregor.itest.plugins.services.ServicesProbe"/>
               <property name="api.key" type="Integer" value="10300"/>
@@ -75,7 +76,9 @@ final class ProbeClient {
     /** Returns the response's text, or its error and message. */
     static String call(RawClient client, String command) throws IOException {
         RequestHeaderData header = new RequestHeaderData().setRequestApiKey(ServicesProbe.API_KEY);
-        client.sendBytes(RawClient.frame(MessageUtil.toByteBufferAccessor(header, (short) 2).buffer(), UTF_8.encode(command)).array());
+        client.sendBytes(RawClient.frame(
+                        MessageUtil.toByteBufferAccessor(header, (short) 2).buffer(), UTF_8.encode(command))
+                .array());
         ByteBuffer response = client.readFrame();
         ResponseHeader.parse(response, (short) 1);
         Errors error = Errors.forCode(response.getShort());

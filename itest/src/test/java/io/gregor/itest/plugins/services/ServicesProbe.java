@@ -38,7 +38,12 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
     static final short API_KEY = 10_300;
 
     private static final ConfigDef KEYS = new ConfigDef()
-            .define("filter.letters.topic", ConfigDef.Type.STRING, "", ConfigDef.Importance.HIGH, "takes the bad records");
+            .define(
+                    "filter.letters.topic",
+                    ConfigDef.Type.STRING,
+                    "",
+                    ConfigDef.Importance.HIGH,
+                    "takes the bad records");
 
     private final String instance = UUID.randomUUID().toString();
     private final Map<String, Queue<String>> seen = new ConcurrentHashMap<>();
@@ -53,18 +58,22 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
 
     void activate() {
         admin = cluster.admin();
-        early = admin.describeCluster().clusterId().toCompletionStage().thenCombine(state.read("probe"), (id, all) -> all);
+        early = admin.describeCluster()
+                .clusterId()
+                .toCompletionStage()
+                .thenCombine(state.read("probe"), (id, all) -> all);
     }
 
     @Override
     public void handle(Request request) {
-        command(request.context(), UTF_8.decode(request.bodyBytes()).toString().split(" ")).whenComplete((result, fault) -> {
-            if (fault == null) {
-                request.respondBytes(UTF_8.encode(String.valueOf(result)));
-            } else {
-                request.respondError(fault);
-            }
-        });
+        command(request.context(), UTF_8.decode(request.bodyBytes()).toString().split(" "))
+                .whenComplete((result, fault) -> {
+                    if (fault == null) {
+                        request.respondBytes(UTF_8.encode(String.valueOf(result)));
+                    } else {
+                        request.respondError(fault);
+                    }
+                });
     }
 
     private CompletionStage<?> command(RequestContext caller, String[] words) {
@@ -75,9 +84,17 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
             case "follow" -> follow(caller, words[1]);
             case "put" -> state.put("probe", words[1], words[2]);
             case "read" -> state.read("probe").thenApply(all -> all.get(words[1]));
-            case "create" -> admin.createTopics(List.of(new NewTopic(words[1], 1, (short) 1))).all().toCompletionStage();
-            case "directories" -> admin.describeLogDirs(metadata.brokers().stream().map(ClusterMetadata.Broker::id).toList())
-                    .allDescriptions().toCompletionStage().thenApply(all -> new TreeSet<>(all.keySet()));
+            case "create" ->
+                admin.createTopics(List.of(new NewTopic(words[1], 1, (short) 1)))
+                        .all()
+                        .toCompletionStage();
+            case "directories" ->
+                admin.describeLogDirs(metadata.brokers().stream()
+                                .map(ClusterMetadata.Broker::id)
+                                .toList())
+                        .allDescriptions()
+                        .toCompletionStage()
+                        .thenApply(all -> new TreeSet<>(all.keySet()));
             default -> CompletableFuture.completedFuture(atOnce(caller, words));
         };
     }
@@ -86,7 +103,9 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
         return switch (words[0]) {
             case "seen" -> String.join(" ", seen.get(words[1]));
             case "epoch" -> held != null && held.isHeld() ? held.epoch() : 0;
-            case "topic" -> metadata.topic(words[1]) + " " + metadata.settings(words[1], KEYS).map(AbstractConfig::values);
+            case "topic" ->
+                metadata.topic(words[1]) + " "
+                        + metadata.settings(words[1], KEYS).map(AbstractConfig::values);
             case "brokers" -> metadata.brokers();
             case "may-read" -> clients.isAllowed(caller, AclOperation.READ, ResourceType.TOPIC, words[1]);
             case "throttle" -> {
@@ -118,8 +137,11 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
         if (value.equals("slow")) {
             clients.throttle(records.context(), Duration.ofMillis(300));
         } else if (value.startsWith("bad")) {
-            records.suspend(topics.append(new ProducerRecord<>(records.settings().getString("filter.letters.topic"), value.getBytes(UTF_8))),
-                    Duration.ofMinutes(1), stored -> record.replaceValue(UTF_8.encode(stored.toString())));
+            records.suspend(
+                    topics.append(new ProducerRecord<>(
+                            records.settings().getString("filter.letters.topic"), value.getBytes(UTF_8))),
+                    Duration.ofMinutes(1),
+                    stored -> record.replaceValue(UTF_8.encode(stored.toString())));
         }
     }
 

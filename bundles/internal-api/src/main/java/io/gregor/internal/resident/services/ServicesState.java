@@ -11,4 +11,5 @@ import org.apache.kafka.clients.admin.Admin;
  * @param current wakes the version that serves; any other ends when its calls have
  * @param admin the admin client that plugins hold, from its first use
  */
-public record ServicesState(AtomicReference<Runnable> current, Set<Following> followings, AtomicReference<Relay<Admin>> admin) {}
+public record ServicesState(
+        AtomicReference<Runnable> current, Set<Following> followings, AtomicReference<Relay<Admin>> admin) {}
