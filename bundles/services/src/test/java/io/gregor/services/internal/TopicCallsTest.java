@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.api.cluster.Topics;
 import io.gregor.api.cluster.Topics.Start;
+import io.gregor.internal.resident.services.Following;
+import io.gregor.testing.Fake;
 import io.gregor.testing.FakeRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.osgi.framework.BundleContext;
 
-class PluginTopicsTest {
+class TopicCallsTest {
     private static final RequestContext CALLER = FakeRequest.context(10_000, 0, "PLAINTEXT");
 
     private final SimulatedCluster cluster = new SimulatedCluster();
@@ -64,7 +67,9 @@ class PluginTopicsTest {
 
     @Test
     void badRecordFailsAlone() {
-        cluster.verdict = records -> Utils.toList(records.records()).stream().anyMatch(one -> one.valueSize() > 1) ? Errors.INVALID_RECORD : Errors.NONE;
+        cluster.verdict = records -> Utils.toList(records.records()).stream().anyMatch(one -> one.valueSize() > 1)
+                ? Errors.INVALID_RECORD
+                : Errors.NONE;
         append("t", "a");
         CompletionStage<RecordMetadata> bad = append("t", "bad");
 
@@ -95,13 +100,15 @@ class PluginTopicsTest {
     void timeoutNamesTheLastError() {
         cluster.verdict = records -> Errors.NOT_ENOUGH_REPLICAS;
 
-        assertThat(cluster.fault(append("t", "a"))).isInstanceOf(TimeoutException.class).hasMessageContaining("in-sync replicas");
+        assertThat(cluster.fault(append("t", "a")))
+                .isInstanceOf(TimeoutException.class)
+                .hasMessageContaining("in-sync replicas");
     }
 
     @Test
     void unansweredAppendsAreBoundedAndTimeOut() {
         cluster.held = call -> true;
-        ProducerRecord<byte[], byte[]> half = new ProducerRecord<>("t", new byte[PluginTopics.ROOM_BYTES / 2]);
+        ProducerRecord<byte[], byte[]> half = new ProducerRecord<>("t", new byte[TopicCalls.ROOM_BYTES / 2]);
         CompletionStage<RecordMetadata> first = topics.append(half);
 
         assertThat(cluster.fault(topics.append(half))).isInstanceOf(BufferExhaustedException.class);
@@ -123,7 +130,8 @@ class PluginTopicsTest {
     @Test
     void mistakesAreNamed() {
         assertThat(cluster.fault(append("missing", "a"))).hasMessage("topic=missing does not exist; create it");
-        assertThat(cluster.fault(topics.append(new ProducerRecord<>("t", 7, null, null)))).hasMessage("topic=t has no partition=7");
+        assertThat(cluster.fault(topics.append(new ProducerRecord<>("t", 7, null, null))))
+                .hasMessage("topic=t has no partition=7");
         assertThat(cluster.fault(append("no name", "a"))).isInstanceOf(InvalidTopicException.class);
         node.isBroker = false;
         assertThat(cluster.fault(append("t", "a"))).hasMessageContaining("has no broker role");
@@ -150,7 +158,8 @@ class PluginTopicsTest {
         (isAcl ? cluster.denied : cluster.filtered).add("t");
         write("secret");
 
-        assertThat(cluster.fault(following)).isInstanceOf(isAcl ? TopicAuthorizationException.class : PolicyViolationException.class);
+        assertThat(cluster.fault(following))
+                .isInstanceOf(isAcl ? TopicAuthorizationException.class : PolicyViolationException.class);
         assertThat(seen).containsExactly("open");
     }
 
@@ -212,8 +221,25 @@ class PluginTopicsTest {
     }
 
     @Test
+    void listenerEndsWithItsPlugin() {
+        BundleContext stopped = Fake.of(BundleContext.class, (proxy, method, arguments) -> {
+            throw new IllegalStateException("the context is no longer valid");
+        });
+        Following following = Follower.following("t", Start.EARLIEST, null, this::see, stopped);
+        node.state.followings().add(following);
+
+        write("a");
+
+        assertThat(following.end()).isCancelled();
+        assertThat(seen).isEmpty();
+        assertThat(node.state.followings()).isEmpty();
+    }
+
+    @Test
     void callersCannotUseUpTheListenersOfPlugins() {
-        List<CompletableFuture<Void>> all = Stream.generate(() -> topics.follow(CALLER, "t", Start.EARLIEST, this::see)).limit(PluginTopics.MAX_LISTENERS + 1).toList();
+        List<CompletableFuture<Void>> all = Stream.generate(() -> topics.follow(CALLER, "t", Start.EARLIEST, this::see))
+                .limit(TopicCalls.MAX_LISTENERS + 1)
+                .toList();
 
         assertThat(all).filteredOn(CompletableFuture::isDone).hasSize(1);
         assertThat(topics.follow("t", Start.EARLIEST, this::see)).isNotDone();

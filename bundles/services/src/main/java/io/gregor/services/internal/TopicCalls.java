@@ -31,13 +31,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the plugins' appends and listeners, and passes them to the loop. Shared: any thread; the loop calls {@code step}. */
-final class PluginTopics implements Topics {
+final class TopicCalls implements Topics {
     static final int ROOM_BYTES = 32 * 1024 * 1024;
 
     /** For plugins, and again for callers. */
     static final int MAX_LISTENERS = 32;
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(PluginTopics.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(TopicCalls.class);
 
     private final Parts parts;
     private final Appender appender;
@@ -46,7 +46,7 @@ final class PluginTopics implements Topics {
     private final Semaphore room = new Semaphore(ROOM_BYTES);
     private final Map<Following, Follower> followers = new HashMap<>();
 
-    PluginTopics(Parts parts, Appender appender, Guards guards, ServicesState shared) {
+    TopicCalls(Parts parts, Appender appender, Guards guards, ServicesState shared) {
         this.parts = parts;
         this.appender = appender;
         this.guards = guards;
@@ -70,10 +70,15 @@ final class PluginTopics implements Topics {
 
     private CompletableFuture<RecordMetadata> submit(ProducerRecord<byte[], byte[]> record, Runnable check) {
         Topic.validate(record.topic());
-        long timeMs = Objects.requireNonNullElse(record.timestamp(), parts.time().milliseconds());
+        long timeMs =
+                Objects.requireNonNullElse(record.timestamp(), parts.time().milliseconds());
         // A header of a request can still point into its receive buffer.
-        Header[] headers = Stream.of(record.headers().toArray()).map(header -> new RecordHeader(header.key(), header.value())).toArray(Header[]::new);
-        Append append = new Append(record.topic(), Objects.requireNonNullElse(record.partition(), -1),
+        Header[] headers = Stream.of(record.headers().toArray())
+                .map(header -> new RecordHeader(header.key(), header.value()))
+                .toArray(Header[]::new);
+        Append append = new Append(
+                record.topic(),
+                Objects.requireNonNullElse(record.partition(), -1),
                 List.of(new SimpleRecord(timeMs, record.key(), record.value(), headers)));
         if (append.bytes > ROOM_BYTES) {
             throw new RecordTooLargeException("sizeBytes=" + append.bytes + " must be <= " + ROOM_BYTES);
@@ -83,18 +88,23 @@ final class PluginTopics implements Topics {
     }
 
     @Override
-    public CompletableFuture<Void> follow(String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+    public CompletableFuture<Void> follow(
+            String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
         return Parts.attempt(() -> add(Follower.following(topic, start, null, listener, owner(listener))));
     }
 
     @Override
-    public CompletableFuture<Void> follow(RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
-        return Parts.attempt(() -> add(Follower.following(topic, start, Objects.requireNonNull(caller, "caller"), listener, owner(listener))));
+    public CompletableFuture<Void> follow(
+            RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+        return Parts.attempt(() -> add(
+                Follower.following(topic, start, Objects.requireNonNull(caller, "caller"), listener, owner(listener))));
     }
 
     private static @Nullable BundleContext owner(Object listener) {
         Bundle bundle = FrameworkUtil.getBundle(listener.getClass());
-        return bundle == null ? null : Objects.requireNonNull(bundle.getBundleContext(), "the listener's bundle has stopped");
+        return bundle == null
+                ? null
+                : Objects.requireNonNull(bundle.getBundleContext(), "the listener's bundle has stopped");
     }
 
     private CompletableFuture<Void> add(Following following) {
@@ -103,9 +113,12 @@ final class PluginTopics implements Topics {
         Objects.requireNonNull(following.start(), "start");
         check(following);
         synchronized (this) {
-            long alike = shared.followings().stream().filter(other -> (other.caller() == null) == (following.caller() == null)).count();
+            long alike = shared.followings().stream()
+                    .filter(other -> (other.caller() == null) == (following.caller() == null))
+                    .count();
             if (alike >= MAX_LISTENERS) {
-                throw new ThrottlingQuotaExceededException("topic=" + following.topic() + " cannot be followed: this node has listeners=" + alike + " already; cancel one");
+                throw new ThrottlingQuotaExceededException("topic=" + following.topic()
+                        + " cannot be followed: this node has listeners=" + alike + " already; cancel one");
             }
             shared.followings().add(following);
         }
