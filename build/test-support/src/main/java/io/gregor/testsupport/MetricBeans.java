@@ -22,7 +22,8 @@ final class MetricBeans {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
             double sum = 0;
-            for (ObjectName bean : server.queryNames(new ObjectName("io.gregor:type=Plugin*,name=" + name + ",*"), null)) {
+            for (ObjectName bean :
+                    server.queryNames(new ObjectName("io.gregor:type=Plugin*,name=" + name + ",*"), null)) {
                 if (Stream.of(labels).allMatch(label -> has(bean, label.split("=", 2)))) {
                     String attribute = has(bean, "type", "PluginGauge") ? "Value" : "Count";
                     sum += ((Number) server.getAttribute(bean, attribute)).doubleValue();

@@ -36,11 +36,12 @@ class DeployedPluginIT {
     }
 
     @Test
-void metricIsReadAndSurvivesAReplacement(@TempDir Path classes) throws IOException {
-String file = Refusals.class.getName().replace('.', '/') + ".class";
-Files.createDirectories(classes.resolve(file).getParent());
-Files.copy(Path.of("target/test-classes", file), classes.resolve(file));
-Files.writeString(Files.createDirectories(classes.resolve("META-INF")).resolve("MANIFEST.MF"),
+    void metricIsReadAndSurvivesAReplacement(@TempDir Path classes) throws IOException {
+        String file = Refusals.class.getName().replace('.', '/') + ".class";
+        Files.createDirectories(classes.resolve(file).getParent());
+        Files.copy(Path.of("target/test-classes", file), classes.resolve(file));
+        Files.writeString(
+                Files.createDirectories(classes.resolve("META-INF")).resolve("MANIFEST.MF"),
                 """
                 Manifest-Version: 1.0
                 Bundle-ManifestVersion: 2
@@ -48,7 +49,8 @@ Files.writeString(Files.createDirectories(classes.resolve("META-INF")).resolve("
                 Import-Package: io.gregor.api.metrics,io.gregor.api.shell
                 Service-Component: refusals.xml
                 """);
-Files.writeString(classes.resolve("refusals.xml"),
+        Files.writeString(
+                classes.resolve("refusals.xml"),
                 """
                 <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="refusals" init="1">
                   <service><provide interface="io.gregor.api.shell.CommandProvider"/></service>
@@ -57,16 +59,16 @@ Files.writeString(classes.resolve("refusals.xml"),
                 </scr:component>
                 """);
 
-for (String topic : List.of("orders", "a,b=*")) {
-NODE.deploy(classes);
-assertThat(NODE.shell("refusal:add '" + topic + "'").output()).contains("counted");
-assertThat(NODE.metric("refused_records", "topic=" + topic)).isEqualTo(1);
-}
+        for (String topic : List.of("orders", "a,b=*")) {
+            NODE.deploy(classes);
+            assertThat(NODE.shell("refusal:add '" + topic + "'").output()).contains("counted");
+            assertThat(NODE.metric("refused_records", "topic=" + topic)).isEqualTo(1);
+        }
 
-assertThat(NODE.metric("refused_records")).isEqualTo(2);
-}
+        assertThat(NODE.metric("refused_records")).isEqualTo(2);
+    }
 
-@Test
+    @Test
     void brokenPluginFailsTheTestWithItsReason(@TempDir Path classes) throws IOException {
         Files.createDirectories(classes.resolve("META-INF"));
         Files.writeString(

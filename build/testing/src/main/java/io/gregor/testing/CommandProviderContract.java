@@ -40,7 +40,11 @@ public abstract class CommandProviderContract {
     /** Returns a new call that the command accepts: by default its example, whose words may have single quotes. */
     protected FakeCommandCall call(ShellCommand command) {
         List<String> words = new ArrayList<>();
-        Iterator<String> typed = WORD.matcher(command.example()).results().skip(1).map(word -> word.group().replace("'", "")).iterator();
+        Iterator<String> typed = WORD.matcher(command.example())
+                .results()
+                .skip(1)
+                .map(word -> word.group().replace("'", ""))
+                .iterator();
         while (typed.hasNext()) {
             String word = typed.next();
             boolean takesValue = Stream.of(command.arguments()).anyMatch(form -> form.startsWith("[" + word + " "));
@@ -71,7 +75,9 @@ public abstract class CommandProviderContract {
         for (Method method : methods()) {
             ShellCommand command = method.getAnnotation(ShellCommand.class);
             if (command.console() == ShellCommand.Access.LOGIN && !command.readOnly()) {
-                assertThrows(AuthorizationException.class, () -> run(method, call(command).by("stranger")),
+                assertThrows(
+                        AuthorizationException.class,
+                        () -> run(method, call(command).by("stranger")),
                         "every user reaches command=" + command.name() + ", so it must call require");
             }
         }
@@ -83,8 +89,11 @@ public abstract class CommandProviderContract {
             Panel panel = method.getAnnotation(Panel.class);
             if (panel != null) {
                 List<String> names = names(run(method, FakeCommandCall.of()));
-                Stream.of(panel.bars(), panel.rates()).flatMap(Arrays::stream).forEach(name -> assertTrue(
-                        names.contains(name), "panel=" + panel.title() + " draws name=" + name + ", which must be among " + names));
+                Stream.of(panel.bars(), panel.rates())
+                        .flatMap(Arrays::stream)
+                        .forEach(name -> assertTrue(
+                                names.contains(name),
+                                "panel=" + panel.title() + " draws name=" + name + ", which must be among " + names));
             }
         }
     }
@@ -92,7 +101,8 @@ public abstract class CommandProviderContract {
     private static List<String> names(@Nullable Object result) {
         List<String> names = new ArrayList<>();
         if (result instanceof Map<?, ?> values) {
-            values.forEach((name, value) -> names.addAll(value instanceof Rows rows ? rows.names() : List.of(name.toString())));
+            values.forEach((name, value) ->
+                    names.addAll(value instanceof Rows rows ? rows.names() : List.of(name.toString())));
         }
         return result instanceof Rows rows ? rows.names() : names;
     }

@@ -77,15 +77,16 @@ public final class FakeCommandCall implements CommandCall {
 
     @Override
     public Optional<RequestContext> context() {
-        return Optional.ofNullable(principal).map(user -> new RequestContext(
-                new RequestHeader(ApiKeys.METADATA, ApiKeys.METADATA.latestVersion(), "console", 0),
-                "console",
-                InetAddress.getLoopbackAddress(),
-                user,
-                new ListenerName("console"),
-                SecurityProtocol.SASL_PLAINTEXT,
-                ClientInformation.EMPTY,
-                false));
+        return Optional.ofNullable(principal)
+                .map(user -> new RequestContext(
+                        new RequestHeader(ApiKeys.METADATA, ApiKeys.METADATA.latestVersion(), "console", 0),
+                        "console",
+                        InetAddress.getLoopbackAddress(),
+                        user,
+                        new ListenerName("console"),
+                        SecurityProtocol.SASL_PLAINTEXT,
+                        ClientInformation.EMPTY,
+                        false));
     }
 
     @Override

@@ -50,7 +50,8 @@ public final class FakePluginMetrics implements PluginMetrics {
     private Kept declare(String kind, String name, String... labels) {
         PluginMetrics.checkNames(name, labels);
         return metrics.computeIfAbsent(
-                List.of(kind, name, List.of(labels)), absent -> new Kept(name, List.of(labels), new ConcurrentHashMap<>()));
+                List.of(kind, name, List.of(labels)),
+                absent -> new Kept(name, List.of(labels), new ConcurrentHashMap<>()));
     }
 
     private record Kept(String name, List<String> labels, Map<List<String>, DoubleSupplier> series)
@@ -101,10 +102,12 @@ public final class FakePluginMetrics implements PluginMetrics {
 
         private List<String> checked(@Nullable String... values) {
             if (values.length != labels.size()) {
-                throw new IllegalArgumentException(
-                        "metric=" + name + " needs one value for each of labels=" + labels + ": values=" + values.length);
+                throw new IllegalArgumentException("metric=" + name + " needs one value for each of labels=" + labels
+                        + ": values=" + values.length);
             }
-            return Arrays.stream(values).map(value -> Objects.toString(value, "")).toList();
+            return Arrays.stream(values)
+                    .map(value -> Objects.toString(value, ""))
+                    .toList();
         }
     }
 }

@@ -30,8 +30,8 @@ public final class ConsoleHandler implements HttpHandler {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Commands commands;
 
-@Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-volatile @Nullable PluginRoutes plugins;
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable PluginRoutes plugins;
 
     /** Called by Declarative Services. */
     @Activate
@@ -49,7 +49,12 @@ volatile @Nullable PluginRoutes plugins;
     }
 
     private Routes build() {
-        return new Routes(
-                new Backend(users::config, readiness, users, flows::flow, () -> Optional.ofNullable(commands), () -> Optional.ofNullable(plugins)));
+        return new Routes(new Backend(
+                users::config,
+                readiness,
+                users,
+                flows::flow,
+                () -> Optional.ofNullable(commands),
+                () -> Optional.ofNullable(plugins)));
     }
 }

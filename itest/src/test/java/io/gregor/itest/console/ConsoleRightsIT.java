@@ -114,31 +114,37 @@ class ConsoleRightsIT {
     }
 
     @Test
-void theRoutesOfAPluginAreBehindTheSameGuardsAndRights() throws IOException {
-ConsoleClient alice = as("alice");
-try (TallyPlugin tally = TallyPlugin.deploy(node.process())) {
- assertThat(tally.node().shell("tally:add salaries").status()).isZero();
- assertThat(alice.change("tally:add", "orders").body()).contains("counted for User:alice");
+    void theRoutesOfAPluginAreBehindTheSameGuardsAndRights() throws IOException {
+        ConsoleClient alice = as("alice");
+        try (TallyPlugin tally = TallyPlugin.deploy(node.process())) {
+            assertThat(tally.node().shell("tally:add salaries").status()).isZero();
+            assertThat(alice.change("tally:add", "orders").body()).contains("counted for User:alice");
 
- assertThat(List.of(alice.change("tally:add", "salaries"), as("admin").change("tally:wait"), as("bob").get("/api/tally/list"),
-     alice.with("Origin", "http://127.0.0.1:1").change("tally:add", "orders"))).allMatch(reply -> reply.status() == 403);
- assertThat(stranger.get("/api/tally/list").status()).isEqualTo(401);
- assertThat(alice.get("/api/tally/add?arg=orders").status()).isEqualTo(405);
- assertThat(alice.change("tally:add").status()).isEqualTo(400);
- assertThat(as("admin").get("/api/tally/show").status()).isEqualTo(404);
+            assertThat(List.of(
+                            alice.change("tally:add", "salaries"),
+                            as("admin").change("tally:wait"),
+                            as("bob").get("/api/tally/list"),
+                            alice.with("Origin", "http://127.0.0.1:1").change("tally:add", "orders")))
+                    .allMatch(reply -> reply.status() == 403);
+            assertThat(stranger.get("/api/tally/list").status()).isEqualTo(401);
+            assertThat(alice.get("/api/tally/add?arg=orders").status()).isEqualTo(405);
+            assertThat(alice.change("tally:add").status()).isEqualTo(400);
+            assertThat(as("admin").get("/api/tally/show").status()).isEqualTo(404);
 
- assertThat(alice.get("/api/tally/list").column("topic")).containsExactly("orders");
- assertThat(as("admin").get("/api/tally/list").column("count")).containsExactly("1", "1");
- assertThat(alice.get("/api/session").json().get("panels").findValuesAsText("command")).containsExactly("tally:list", "tally:add");
- assertThat(as("bob").get("/api/session").json().get("panels")).isEmpty();
- assertThat(alice.get("/api/openapi.json").body()).contains("/api/tally/list");
- assertThat(stranger.get("/api/openapi.json").body()).doesNotContain("tally");
- await().atMost(LIMIT).untilAsserted(() -> assertThat(node.process().wholeLog("gregor-audit.log").lines())
-    .anyMatch(line -> line.matches(".*User:alice.*tally:add.*AUTHORIZATION_FAILED.*")));
-}
-}
+            assertThat(alice.get("/api/tally/list").column("topic")).containsExactly("orders");
+            assertThat(as("admin").get("/api/tally/list").column("count")).containsExactly("1", "1");
+            assertThat(alice.get("/api/session").json().get("panels").findValuesAsText("command"))
+                    .containsExactly("tally:list", "tally:add");
+            assertThat(as("bob").get("/api/session").json().get("panels")).isEmpty();
+            assertThat(alice.get("/api/openapi.json").body()).contains("/api/tally/list");
+            assertThat(stranger.get("/api/openapi.json").body()).doesNotContain("tally");
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                            node.process().wholeLog("gregor-audit.log").lines())
+                    .anyMatch(line -> line.matches(".*User:alice.*tally:add.*AUTHORIZATION_FAILED.*")));
+        }
+    }
 
-@Test
+    @Test
     void describingIsNotChanging() throws IOException {
         ConsoleClient alice = as("alice");
 

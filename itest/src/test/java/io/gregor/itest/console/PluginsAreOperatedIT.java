@@ -28,7 +28,11 @@ class PluginsAreOperatedIT {
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     private List<String> metrics() throws IOException {
-        return stranger.get("/metrics").body().lines().filter(line -> line.startsWith("plugin_tally")).toList();
+        return stranger.get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("plugin_tally"))
+                .toList();
     }
 
     @Test
@@ -36,7 +40,9 @@ class PluginsAreOperatedIT {
         String token = node.shell("console:open").output().strip().split("token=")[1];
         ConsoleClient owner = stranger.loggedIn(Map.of("token", token));
         try (TallyPlugin tally = TallyPlugin.deploy(node)) {
-            List<Future<Reply>> waiting = Stream.generate(() -> threads.submit(() -> owner.change("tally:wait"))).limit(8).toList();
+            List<Future<Reply>> waiting = Stream.generate(() -> threads.submit(() -> owner.change("tally:wait")))
+                    .limit(8)
+                    .toList();
             try {
                 await().until(() -> metrics().contains("plugin_tally_total" + PLUGIN + ",topic=\"waiting\"} 8"));
                 assertThat(owner.get("/api/tally/list").status()).isEqualTo(503);
@@ -48,7 +54,8 @@ class PluginsAreOperatedIT {
                     return answer.startsWith("version=2");
                 });
                 assertThat(metrics()).contains("plugin_tally_version" + PLUGIN + "} 2");
-                await().until(() -> owner.get("/api/plugin/list").column("state").contains("leaving"));
+                await().until(() ->
+                        owner.get("/api/plugin/list").column("state").contains("leaving"));
             } finally {
                 node.shell("tally:add go");
             }

@@ -77,8 +77,8 @@ class ReleasesAreTakenOverIT {
             throws Exception {
         GregorProcess node = secured.process();
         int installed = bundles(node).size();
-TallyPlugin tally = TallyPlugin.deploy(node);
-String component = tally.answering();
+        TallyPlugin tally = TallyPlugin.deploy(node);
+        String component = tally.answering();
         try (NodeJmx jmx = NodeJmx.attach(node);
                 MixedLoad load = MixedLoad.start(secured);
                 RealClients clients = RealClients.start(node)) {
@@ -95,9 +95,14 @@ String component = tally.answering();
                     state.change();
                 }
                 succeed(node, "tally:add updates");
-assertThat(tally.answering()).as("the plugin's component, which stays active").isEqualTo(component);
-assertThat(jmx.number("io.gregor:type=PluginCounter,plugin=com.example.tally,name=tally,topic=updates", "Count")).isEqualTo(i + 1);
-load.during("undo", () -> succeed(node, "update:undo --for 500ms"));
+                assertThat(tally.answering())
+                        .as("the plugin's component, which stays active")
+                        .isEqualTo(component);
+                assertThat(jmx.number(
+                                "io.gregor:type=PluginCounter,plugin=com.example.tally,name=tally,topic=updates",
+                                "Count"))
+                        .isEqualTo(i + 1);
+                load.during("undo", () -> succeed(node, "update:undo --for 500ms"));
                 stateful.awaitProgress();
                 first = first == null && TIMES > 1 ? Footprint.of(node, jmx) : first;
             }

@@ -25,11 +25,11 @@ public final class Refusals implements CommandProvider {
     }
 
     @ShellCommand(name = "refusal:add", help = "counts a refusal", arguments = "TOPIC", example = "refusal:add orders")
-public String add(CommandCall call) {
-String topic = call.arguments().get(0);
-refused.increment(topic);
-return "counted";
-}
+    public String add(CommandCall call) {
+        String topic = call.arguments().get(0);
+        refused.increment(topic);
+        return "counted";
+    }
 
     @ShellCommand(name = "refusal:list", help = "refused records", readOnly = true, console = Access.DESCRIBE)
     @Panel(title = "Refusals", rates = "records")
@@ -39,8 +39,12 @@ return "counted";
         return rows;
     }
 
-    @ShellCommand(name = "refusal:reset", help = "forgets a topic's refusals", arguments = "TOPIC: its name",
-            example = "refusal:reset orders", console = Access.LOGIN)
+    @ShellCommand(
+            name = "refusal:reset",
+            help = "forgets a topic's refusals",
+            arguments = "TOPIC: its name",
+            example = "refusal:reset orders",
+            console = Access.LOGIN)
     public String reset(CommandCall call) {
         String topic = call.arguments().get(0);
         call.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);

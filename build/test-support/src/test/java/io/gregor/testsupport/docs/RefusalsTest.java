@@ -26,14 +26,17 @@ class RefusalsTest extends CommandProviderContract {
 
         assertThat(metrics.metric("refused_records")).isEqualTo(3);
         assertThat(metrics.metric("refused_records", "topic=orders")).isEqualTo(2);
-        assertThat(refusals.list(FakeCommandCall.of()).cells()).containsExactly(List.of("orders", 2L), List.of("payments", 1L));
+        assertThat(refusals.list(FakeCommandCall.of()).cells())
+                .containsExactly(List.of("orders", 2L), List.of("payments", 1L));
     }
 
     @Test
     void resetsForAUserWithTheRight() {
         refusals.add(FakeCommandCall.of("orders"));
 
-        String message = refusals.reset(FakeCommandCall.of("orders").by("alice").allow(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, "orders"));
+        String message = refusals.reset(FakeCommandCall.of("orders")
+                .by("alice")
+                .allow(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, "orders"));
 
         assertThat(message).isEqualTo("reset by User:alice");
         assertThat(metrics.metric("refused_records")).isZero();

@@ -61,7 +61,8 @@ public interface CommandCall {
      */
     default Path file(String argument) {
         if (context().isPresent()) {
-            throw new AuthorizationException("not allowed to principal=" + user() + ": only the node's own user may name a file");
+            throw new AuthorizationException(
+                    "not allowed to principal=" + user() + ": only the node's own user may name a file");
         }
         Path file = Path.of(argument);
         if (!file.isAbsolute()) {

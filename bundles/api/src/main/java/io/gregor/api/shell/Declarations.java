@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 final class Declarations {
     private static final String WORD = "[a-z][a-z0-9-]*+";
     private static final String PLAIN = "[A-Z][A-Z0-9_=-]*+(\\.{3})?";
-    private static final String OPTION = "\\[--(?!(help|output|sort|top|watch)[ \\]])" + WORD + "(]| [^\\s\\]]++](\\.{3})?)";
+    private static final String OPTION =
+            "\\[--(?!(help|output|sort|top|watch)[ \\]])" + WORD + "(]| [^\\s\\]]++](\\.{3})?)";
     private static final Pattern ARGUMENT = Pattern.compile("(" + PLAIN + "|\\[" + PLAIN + "]|" + OPTION + ")(: .*)?");
 
     private Declarations() {}
@@ -24,7 +25,8 @@ final class Declarations {
                 .flatMap(Arrays::stream)
                 .distinct()
                 .filter(method -> method.isAnnotationPresent(ShellCommand.class) && !method.isBridge())
-                .forEach(method -> require(method, commands.put(command(method).name(), method) == null, "must be declared once"));
+                .forEach(method ->
+                        require(method, commands.put(command(method).name(), method) == null, "must be declared once"));
         if (commands.isEmpty()) {
             throw new IllegalArgumentException("class=" + type.getName() + " must have a method with @ShellCommand");
         }
@@ -39,30 +41,44 @@ final class Declarations {
 
     private static void check(Method method, ShellCommand command) {
         require(method, command.name().matches(WORD + ":" + WORD), "must be scope:name in lower case");
-        require(method,
-                Modifier.isPublic(method.getModifiers() & method.getDeclaringClass().getModifiers())
+        require(
+                method,
+                Modifier.isPublic(method.getModifiers()
+                                & method.getDeclaringClass().getModifiers())
                         && List.of(method.getParameterTypes()).equals(List.of(CommandCall.class))
                         && List.of(Rows.class, Map.class, String.class).contains(method.getReturnType()),
                 "must be a public method of a public class, take a CommandCall, and return Rows, Map or String");
         for (String argument : command.arguments()) {
-            require(method, ARGUMENT.matcher(argument).matches(),
+            require(
+                    method,
+                    ARGUMENT.matcher(argument).matches(),
                     "has argument='" + argument + "', which must be like 'TOPIC: meaning' or '[--mode MODE]: meaning',"
                             + " and none of the shell's own options");
         }
-        require(method,
-                command.example().isEmpty() ? !needsArguments(command) : (command.example() + " ").startsWith(command.name() + " "),
+        require(
+                method,
+                command.example().isEmpty()
+                        ? !needsArguments(command)
+                        : (command.example() + " ").startsWith(command.name() + " "),
                 "needs an example that begins with its name");
     }
 
     private static void checkPanel(Method method, Panel panel, Map<String, Method> commands) {
         ShellCommand command = command(method);
-        require(method, command.readOnly() && hasRoute(command) && !needsArguments(command),
+        require(
+                method,
+                command.readOnly() && hasRoute(command) && !needsArguments(command),
                 "has a panel, so it must set readOnly and console, and need no argument");
         require(method, panel.rates().length <= 2, "must have at most 2 rates");
         for (String button : panel.buttons()) {
             Method target = commands.get(button);
-            require(method, target != null && hasRoute(command(target)) && !command(target).readOnly(),
-                    "has button=" + button + ", which must be a command of its class that sets console and not readOnly");
+            require(
+                    method,
+                    target != null
+                            && hasRoute(command(target))
+                            && !command(target).readOnly(),
+                    "has button=" + button
+                            + ", which must be a command of its class that sets console and not readOnly");
         }
     }
 

@@ -1,9 +1,9 @@
 package io.gregor.api.shell;
 
-import java.lang.annotation.Target;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 
 /**
  * Shows the result of a {@link ShellCommand} on the console's page Plugins, to the users who may run it. The command

@@ -45,7 +45,8 @@ public final class Rows {
     private static String name(String column) {
         return column.contains("=")
                 ? column.substring(column.indexOf('=') + 1)
-                : Pattern.compile("-(.)").matcher(column.toLowerCase(Locale.ROOT))
+                : Pattern.compile("-(.)")
+                        .matcher(column.toLowerCase(Locale.ROOT))
                         .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
     }
 

@@ -1,9 +1,9 @@
 package io.gregor.api.shell;
 
-import java.lang.annotation.Target;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 
 /**
  * Makes a public method of a {@link CommandProvider} a command. The method takes a {@link CommandCall}, and returns one

@@ -23,7 +23,10 @@ class DeclarationsTest {
     }
 
     public interface NoExample extends CommandProvider {
-        @ShellCommand(name = "a:b", help = "", arguments = {"KEY=VALUE...: a", "[B...]", "[--topic T]...: c", "[--d]"})
+        @ShellCommand(
+                name = "a:b",
+                help = "",
+                arguments = {"KEY=VALUE...: a", "[B...]", "[--topic T]...: c", "[--d]"})
         String run(CommandCall call);
     }
 
@@ -41,13 +44,21 @@ class DeclarationsTest {
 
     @Test
     void eachMistakeIsNamed() {
-        Map.of(Name.class, "command=List must be scope:name",
-                Signature.class, "return Rows, Map or String",
-                OwnOption.class, "argument='[--top N]'",
-                NoExample.class, "needs an example",
-                ChangingPanel.class, "must set readOnly",
-                ForeignButton.class, "button=config:set")
-            .forEach((type, reason) -> assertThatThrownBy(() -> CommandProvider.commandsOf(type)).hasMessageContaining(reason));
+        Map.of(
+                        Name.class,
+                        "command=List must be scope:name",
+                        Signature.class,
+                        "return Rows, Map or String",
+                        OwnOption.class,
+                        "argument='[--top N]'",
+                        NoExample.class,
+                        "needs an example",
+                        ChangingPanel.class,
+                        "must set readOnly",
+                        ForeignButton.class,
+                        "button=config:set")
+                .forEach((type, reason) -> assertThatThrownBy(() -> CommandProvider.commandsOf(type))
+                        .hasMessageContaining(reason));
     }
 
     @Test

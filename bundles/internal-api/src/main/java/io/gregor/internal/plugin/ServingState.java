@@ -71,7 +71,8 @@ public record ServingState(Kind kind, int sharePercent) {
     public static Optional<Long> serving(Collection<Long> bundleIds, Map<Long, ServingState> states) {
         return bundleIds.stream()
                 .filter(id -> states.getOrDefault(id, LIVE).isUsed())
-                .max(Comparator.comparing((Long id) -> states.getOrDefault(id, LIVE).isUsedForAll())
+                .max(Comparator.comparing(
+                                (Long id) -> states.getOrDefault(id, LIVE).isUsedForAll())
                         .thenComparing(Comparator.naturalOrder()));
     }
 }

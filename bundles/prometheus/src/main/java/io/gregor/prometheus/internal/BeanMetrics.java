@@ -107,7 +107,8 @@ final class BeanMetrics {
         if (bean.domain().equals(GREGOR)) {
             Name own = new Name("plugin_" + bean.name(), bean.tags());
             return switch (bean.type()) {
-                case "PluginCounter" -> List.of(Series.number(own.suffixed(Type.TOTAL), Type.COUNTER, attribute(object, "Count")));
+                case "PluginCounter" ->
+                    List.of(Series.number(own.suffixed(Type.TOTAL), Type.COUNTER, attribute(object, "Count")));
                 case "PluginGauge" -> List.of(Series.number(own, Type.GAUGE, attribute(object, "Value")));
                 case "PluginTiming" -> List.of(Series.summary(own.suffixed("_time_ms"), () -> summary(object)));
                 default -> ofGregor(object, bean);

@@ -29,7 +29,8 @@ class PluginMetricsTest {
     }
 
     private void stop(long id) {
-        registry.bundleChanged(new BundleEvent(BundleEvent.STOPPED, FakeBundle.plugin(id, "shop").bundle()));
+        registry.bundleChanged(new BundleEvent(
+                BundleEvent.STOPPED, FakeBundle.plugin(id, "shop").bundle()));
     }
 
     @Test
@@ -40,14 +41,15 @@ class PluginMetricsTest {
         PluginMetrics.Timing timing = first.timing("lookup");
         IntStream.rangeClosed(1, 100).forEach(ms -> timing.record(ms * 1_000_000L));
 
-        assertThat(node.samples()).contains(
-                "plugin_unused_total{plugin=\"shop\"} 0",
-                "plugin_refused_total{plugin=\"shop\",topic=\"orders\"} 3",
-                "plugin_keys{plugin=\"shop\"} 7",
-                "plugin_lookup_time_ms{plugin=\"shop\",quantile=\"0.50\"} 50",
-                "plugin_lookup_time_ms{plugin=\"shop\",quantile=\"0.999\"} 100",
-                "plugin_lookup_time_ms_count{plugin=\"shop\"} 100",
-                "plugin_lookup_time_ms_sum{plugin=\"shop\"} 5050");
+        assertThat(node.samples())
+                .contains(
+                        "plugin_unused_total{plugin=\"shop\"} 0",
+                        "plugin_refused_total{plugin=\"shop\",topic=\"orders\"} 3",
+                        "plugin_keys{plugin=\"shop\"} 7",
+                        "plugin_lookup_time_ms{plugin=\"shop\",quantile=\"0.50\"} 50",
+                        "plugin_lookup_time_ms{plugin=\"shop\",quantile=\"0.999\"} 100",
+                        "plugin_lookup_time_ms_count{plugin=\"shop\"} 100",
+                        "plugin_lookup_time_ms_sum{plugin=\"shop\"} 5050");
     }
 
     @Test
@@ -69,9 +71,10 @@ class PluginMetricsTest {
         next.increment("app", "orders");
 
         assertThat(next.counts()).isEqualTo(Map.of(List.of("app", "orders"), 2L));
-        assertThat(node.samples()).containsExactly(
-                "plugin_refused_total{client=\"app\",plugin=\"shop\",topic=\"orders\"} 2",
-                "plugin_refused_total{plugin=\"other\"} 1");
+        assertThat(node.samples())
+                .containsExactly(
+                        "plugin_refused_total{client=\"app\",plugin=\"shop\",topic=\"orders\"} 2",
+                        "plugin_refused_total{plugin=\"other\"} 1");
     }
 
     @Test
@@ -121,7 +124,9 @@ class PluginMetricsTest {
             counter.increment("c" + i);
             gauge.track(() -> i, "c" + i);
         });
-        assertThat(node.samples()).hasSize(2_001).contains("plugin_refused_total{client=\"(others)\",plugin=\"shop\"} 4000");
+        assertThat(node.samples())
+                .hasSize(2_001)
+                .contains("plugin_refused_total{client=\"(others)\",plugin=\"shop\"} 4000");
 
         counter.removeIf(values -> values.get(0).startsWith("c"));
         gauge.removeIf(values -> true);
@@ -134,8 +139,9 @@ class PluginMetricsTest {
     void aLabelValueMayBeAnyText() throws IOException {
         first.counter("seen", "a", "b", "c").increment("\"x\",y=*?\n\\", null, "z".repeat(30_000));
 
-        assertThat(node.samples()).containsExactly(
-                "plugin_seen_total{a=\"\\\"x\\\",y=*?\\n\\\\\",b=\"\",c=\"" + "z".repeat(255) + "\",plugin=\"shop\"} 1");
+        assertThat(node.samples())
+                .containsExactly("plugin_seen_total{a=\"\\\"x\\\",y=*?\\n\\\\\",b=\"\",c=\"" + "z".repeat(255)
+                        + "\",plugin=\"shop\"} 1");
     }
 
     @Test

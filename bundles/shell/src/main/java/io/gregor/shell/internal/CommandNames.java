@@ -15,7 +15,7 @@ import org.apache.felix.service.command.CommandSession;
 public final class CommandNames {
     private static final String VARIABLE = ".commands";
     private static final String ADDED = ".gregor.commands";
-private static final int FARTHEST = 3;
+    private static final int FARTHEST = 3;
 
     /** The commands that run without their scope. None of them changes anything. */
     private static final Set<String> SHORT = Set.of(
@@ -51,17 +51,20 @@ private static final int FARTHEST = 3;
     public static CommandNames of(CommandSession session) {
         SortedSet<String> names = new TreeSet<>();
         for (String variable : List.of(VARIABLE, ADDED)) {
- if (session.get(variable) instanceof Collection<?> known) { known.forEach(name -> names.add(String.valueOf(name))); } }
+            if (session.get(variable) instanceof Collection<?> known) {
+                known.forEach(name -> names.add(String.valueOf(name)));
+            }
+        }
         return new CommandNames(names);
     }
 
     /** Lets one session run further commands. */
-static void add(CommandSession session, Map<String, ?> commands) {
- commands.forEach(session::put);
- session.put(ADDED, commands.keySet());
-}
+    static void add(CommandSession session, Map<String, ?> commands) {
+        commands.forEach(session::put);
+        session.put(ADDED, commands.keySet());
+    }
 
-/** The names with this beginning, in order. */
+    /** The names with this beginning, in order. */
     public List<String> startingWith(String prefix) {
         return names.stream().filter(name -> name.startsWith(prefix)).toList();
     }

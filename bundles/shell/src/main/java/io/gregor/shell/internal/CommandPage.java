@@ -48,23 +48,25 @@ public record CommandPage(String scope, String function, String example, List<Me
     /** Whether a method is declared to return this kind of {@link Output}, or any. */
     boolean mayReturn(Class<? extends Output> kind) {
         return methods.stream().map(CommandPage::outputType).anyMatch(type -> type == kind || type == Output.class);
-}
+    }
 
-private static Class<?> outputType(Method method) {
- if (method.isAnnotationPresent(ShellCommand.class)) {
-   return method.getReturnType() == Rows.class ? Table.class : Details.class;
- }
- return method.getReturnType();
-}
+    private static Class<?> outputType(Method method) {
+        if (method.isAnnotationPresent(ShellCommand.class)) {
+            return method.getReturnType() == Rows.class ? Table.class : Details.class;
+        }
+        return method.getReturnType();
+    }
 
-/** What a plugin has declared with the public API. */
-private Optional<ShellCommand> provided() {
- return methods.stream().findFirst().map(method -> method.getAnnotation(ShellCommand.class));
-}
+    /** What a plugin has declared with the public API. */
+    private Optional<ShellCommand> provided() {
+        return methods.stream().findFirst().map(method -> method.getAnnotation(ShellCommand.class));
+    }
 
     /** Whether it is a command that changes nothing, and that {@code gregor shell} can repeat. */
     boolean isWatchable() {
-        return function.matches("list|show|lag|read") && (mayReturn(Table.class) || mayReturn(Details.class)) && provided().map(ShellCommand::readOnly).orElse(true);
+        return function.matches("list|show|lag|read")
+                && (mayReturn(Table.class) || mayReturn(Details.class))
+                && provided().map(ShellCommand::readOnly).orElse(true);
     }
 
     /** The name to type. */
@@ -84,27 +86,33 @@ private Optional<ShellCommand> provided() {
 
     /** Whether it declares its arguments, so that {@link Syntax} parses them instead of Gogo. */
     boolean hasSyntax() {
-        return provided().isPresent() || methods.stream().anyMatch(method -> method.isAnnotationPresent(Arguments.class) || takesFilters(method));
+        return provided().isPresent()
+                || methods.stream()
+                        .anyMatch(method -> method.isAnnotationPresent(Arguments.class) || takesFilters(method));
     }
 
     /** Whether its positional arguments are the filters of its table. */
-public static boolean takesFilters(Method method) {
-ShellCommand provided = method.getAnnotation(ShellCommand.class);
-if (provided != null) {
- return provided.readOnly() && outputType(method) == Table.class && Arrays.stream(provided.arguments()).allMatch(argument -> argument.startsWith("[--"));
-}
+    public static boolean takesFilters(Method method) {
+        ShellCommand provided = method.getAnnotation(ShellCommand.class);
+        if (provided != null) {
+            return provided.readOnly()
+                    && outputType(method) == Table.class
+                    && Arrays.stream(provided.arguments()).allMatch(argument -> argument.startsWith("[--"));
+        }
         return method.isAnnotationPresent(Command.class)
                 && List.of(method.getParameterTypes()).contains(List.class);
     }
 
     private static Usage usage(Method method) {
-ShellCommand provided = method.getAnnotation(ShellCommand.class);
-if (provided != null) {
- List<String> words = new ArrayList<>(List.of(provided.arguments()));
- if (takesFilters(method)) { words.add(0, Table.FILTERS); }
- Usage spelled = spelled(method, words);
- return new Usage(provided.help(), spelled.arguments(), spelled.meanings());
-}
+        ShellCommand provided = method.getAnnotation(ShellCommand.class);
+        if (provided != null) {
+            List<String> words = new ArrayList<>(List.of(provided.arguments()));
+            if (takesFilters(method)) {
+                words.add(0, Table.FILTERS);
+            }
+            Usage spelled = spelled(method, words);
+            return new Usage(provided.help(), spelled.arguments(), spelled.meanings());
+        }
         if (takesFilters(method)) {
             return spelled(method, List.of(Table.FILTERS));
         }

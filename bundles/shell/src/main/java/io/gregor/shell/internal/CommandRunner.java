@@ -72,7 +72,7 @@ public final class CommandRunner implements CommandLine {
             session.put("SCOPE", NO_SCOPE);
             session.put(CommandSession.OPTION_NO_GLOB, true);
             caller.enter(session);
-CommandNames.add(session, pages.ofPlugins());
+            CommandNames.add(session, pages.ofPlugins());
             session.put(CheckedCommand.ERRORS, err);
             int status = execute(session, call, out, err);
             // Felix's commands print their errors and return normally.

@@ -103,19 +103,19 @@ public final class OutputOptions {
     }
 
     /** Sorts and cuts a table. */
-public void arrange(Output output) {
+    public void arrange(Output output) {
         if (output instanceof Table table) {
             if (!sort.isEmpty()) {
                 table.sort(sort.replaceFirst("^-", ""), sort.startsWith("-"));
             }
             table.cut(top);
         }
-        }
+    }
 
-/** Arranges the output, and returns the chosen form. */
-String render(Output output, PrintStream errors) {
-arrange(output);
-if (!isJson) {
+    /** Arranges the output, and returns the chosen form. */
+    String render(Output output, PrintStream errors) {
+        arrange(output);
+        if (!isJson) {
             return output.text();
         }
         output.notes().forEach(errors::println);

@@ -126,8 +126,10 @@ public final class Suggestions {
 
     private Stream<String> argument(CommandPage page, String form, String begun) {
         List<String> ofPlugin = pages.suggest(page.name(), form);
-if (!ofPlugin.isEmpty()) { return ofPlugin.stream(); }
-Source source = SOURCES.getOrDefault(page.scope() + " " + form, SOURCES.get(form));
+        if (!ofPlugin.isEmpty()) {
+            return ofPlugin.stream();
+        }
+        Source source = SOURCES.getOrDefault(page.scope() + " " + form, SOURCES.get(form));
         if (form.equals("FILTER") && page.isWatchable() && (source == null || begun.contains("="))) {
             return filters(page, begun);
         }

@@ -23,13 +23,19 @@ public final class Tally implements CommandProvider {
     public Tally(BundleContext context, PluginMetrics metrics) {
         version = context.getBundle().getVersion().getMajor();
         counter = metrics.counter("tally", "topic");
-        metrics.gauge("tally_version").track(() -> context.getBundle().getVersion().getMajor());
+        metrics.gauge("tally_version")
+                .track(() -> context.getBundle().getVersion().getMajor());
         if (version == 3) {
             throw new IllegalStateException("this version is broken");
         }
     }
 
-    @ShellCommand(name = "tally:add", help = "counts", arguments = "TOPIC", example = "tally:add a", console = Access.LOGIN)
+    @ShellCommand(
+            name = "tally:add",
+            help = "counts",
+            arguments = "TOPIC",
+            example = "tally:add a",
+            console = Access.LOGIN)
     public String add(CommandCall call) {
         call.require(AclOperation.DESCRIBE, ResourceType.TOPIC, call.arguments().get(0));
         counter.increment(call.arguments().get(0));
@@ -37,7 +43,9 @@ public final class Tally implements CommandProvider {
     }
 
     @ShellCommand(name = "tally:list", help = "the counts", readOnly = true, console = Access.DESCRIBE)
-    @Panel(title = "Tally", buttons = {"tally:add", "tally:wait"})
+    @Panel(
+            title = "Tally",
+            buttons = {"tally:add", "tally:wait"})
     public Rows list(CommandCall call) {
         Rows rows = new Rows("TOPIC", "COUNT");
         counter.counts().forEach((labels, count) -> rows.add(labels.get(0), count));
@@ -52,7 +60,8 @@ public final class Tally implements CommandProvider {
     @ShellCommand(name = "tally:wait", help = "waits until the topic 'go' is counted", console = Access.OWNER)
     public String waitForGo(CommandCall call) {
         counter.increment("waiting");
-        while (!counter.counts().containsKey(List.of("go")) && !Thread.currentThread().isInterrupted()) {
+        while (!counter.counts().containsKey(List.of("go"))
+                && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(20_000_000);
         }
         return show(call);

@@ -67,15 +67,21 @@ public final class Rights implements PluginRoutes.Invoker {
     }
 
     @Override
-public String who() { return user.who(); }
+    public String who() {
+        return user.who();
+    }
 
-@Override
-public Optional<RequestContext> clusterUser() { return user.isOwner() ? Optional.empty() : Optional.of(context()); }
+    @Override
+    public Optional<RequestContext> clusterUser() {
+        return user.isOwner() ? Optional.empty() : Optional.of(context());
+    }
 
-@Override
-public boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
-return user.isOwner() || (authorization != null && authorization.isAllowed(context(), operation, type, name, false, isLogged));
-}
+    @Override
+    public boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
+        return user.isOwner()
+                || (authorization != null
+                        && authorization.isAllowed(context(), operation, type, name, false, isLogged));
+    }
 
     private RequestContext context() {
         return new RequestContext(

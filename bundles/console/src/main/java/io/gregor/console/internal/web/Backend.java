@@ -23,4 +23,5 @@ public record Backend(
         Readiness readiness,
         Users users,
         BiFunction<String, Long, Optional<Flow>> flows,
-        Supplier<Optional<Commands>> commands, Supplier<Optional<PluginRoutes>> plugins) {}
+        Supplier<Optional<Commands>> commands,
+        Supplier<Optional<PluginRoutes>> plugins) {}

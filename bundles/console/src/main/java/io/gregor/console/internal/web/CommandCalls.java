@@ -57,17 +57,18 @@ final class CommandCalls {
                     : visible(execute(command, arguments, rights), rights);
         }
         return audited(command, call, rights, arguments -> {
-check(command, arguments, rights);
-return all(execute(command, arguments, rights));
-});
-}
+            check(command, arguments, rights);
+            return all(execute(command, arguments, rights));
+        });
+    }
 
-/** Makes a change with the arguments of the body, and writes its outcome to the audit log. */
-static Reply audited(AllowedCommand command, Call call, Rights rights, Function<List<String>, Reply> change) throws IOException {
-Errors outcome = Errors.INVALID_REQUEST;
-try {
-Reply reply = change.apply(arguments(call.body()));
-outcome = Errors.NONE;
+    /** Makes a change with the arguments of the body, and writes its outcome to the audit log. */
+    static Reply audited(AllowedCommand command, Call call, Rights rights, Function<List<String>, Reply> change)
+            throws IOException {
+        Errors outcome = Errors.INVALID_REQUEST;
+        try {
+            Reply reply = change.apply(arguments(call.body()));
+            outcome = Errors.NONE;
             return reply;
         } catch (Refusal refusal) {
             outcome = refusal.status() == Refusal.FORBIDDEN ? Errors.CLUSTER_AUTHORIZATION_FAILED : outcome;
@@ -154,13 +155,17 @@ outcome = Errors.NONE;
             throw refusals.get(0);
         }
         return succeeded(result);
-}
+    }
 
-static Refusal noShell() { return new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops"); }
+    static Refusal noShell() {
+        return new Refusal(Refusal.UNAVAILABLE, "the shell does not run: the node starts or stops");
+    }
 
-static Commands.Result succeeded(Commands.Result result) {
-if (result.status() == PluginRoutes.DENIED) { throw new Refusal(Refusal.FORBIDDEN, result.errors()); }
-if (result.status() != 0) {
+    static Commands.Result succeeded(Commands.Result result) {
+        if (result.status() == PluginRoutes.DENIED) {
+            throw new Refusal(Refusal.FORBIDDEN, result.errors());
+        }
+        if (result.status() != 0) {
             throw new Refusal(
                     result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED,
                     result.errors().strip());

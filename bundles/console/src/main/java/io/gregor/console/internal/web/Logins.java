@@ -31,10 +31,10 @@ final class Logins {
     private final Users users;
     private final Supplier<NodeConfig> config;
     private final Supplier<Guards> guards;
-private final PluginCalls plugins;
+    private final PluginCalls plugins;
 
     Logins(Backend backend, Supplier<Guards> guards, PluginCalls plugins) {
-this.plugins = plugins;
+        this.plugins = plugins;
         this.users = backend.users();
         this.config = backend.config();
         this.guards = guards;
@@ -120,7 +120,7 @@ this.plugins = plugins;
                 .filter(command -> held.contains(command.need()))
                 .forEach(command -> commands.add(command.name()));
         List<PluginRoutes.Offered> ofPlugins = plugins.offeredTo(rights);
-ofPlugins.forEach(one -> commands.add(one.command().name()));
-return session.putPOJO("panels", PluginCalls.panels(ofPlugins));
+        ofPlugins.forEach(one -> commands.add(one.command().name()));
+        return session.putPOJO("panels", PluginCalls.panels(ofPlugins));
     }
 }

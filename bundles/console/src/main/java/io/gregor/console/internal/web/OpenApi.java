@@ -16,7 +16,8 @@ final class OpenApi {
     static JsonNode description(List<AllowedCommand> ofPlugins) throws IOException {
         try (InputStream file = OpenApi.class.getResourceAsStream("/openapi.json")) {
             JsonNode description = Call.JSON.readTree(file);
-            Stream.concat(AllowedCommand.ALL.stream(), ofPlugins.stream()).forEach(command -> add(command, description.withObjectProperty("paths")));
+            Stream.concat(AllowedCommand.ALL.stream(), ofPlugins.stream())
+                    .forEach(command -> add(command, description.withObjectProperty("paths")));
             return description;
         }
     }

@@ -37,12 +37,15 @@ final class PluginCalls {
     /** A command of Gregor keeps its route also on a node whose role lacks it. */
     List<Offered> offered() {
         return shell.get().map(PluginRoutes::offered).orElse(List.of()).stream()
-                .filter(one -> AllowedCommand.ALL.stream().noneMatch(own -> own.name().equals(one.command().name())))
+                .filter(one -> AllowedCommand.ALL.stream()
+                        .noneMatch(own -> own.name().equals(one.command().name())))
                 .toList();
     }
 
     List<Offered> offeredTo(Rights rights) {
-        return offered().stream().filter(one -> rights.has(allowed(one).need(), false)).toList();
+        return offered().stream()
+                .filter(one -> rights.has(allowed(one).need(), false))
+                .toList();
     }
 
     static AllowedCommand allowed(Offered offered) {
@@ -51,7 +54,8 @@ final class PluginCalls {
                 .filter(argument -> argument.startsWith("[--"))
                 .map(argument -> argument.substring(1).split("[ \\]]", 2)[0])
                 .toList();
-        return new AllowedCommand(command.name(), Need.valueOf(command.console().name()), !command.readOnly(), options, command.help());
+        return new AllowedCommand(
+                command.name(), Need.valueOf(command.console().name()), !command.readOnly(), options, command.help());
     }
 
     /** The panels of these commands, with buttons only for these commands. */
@@ -61,10 +65,12 @@ final class PluginCalls {
             Panel panel = one.panel();
             if (panel != null) {
                 List<Button> buttons = Stream.of(panel.buttons())
-                        .flatMap(name -> commands.stream().map(Offered::command).filter(other -> other.name().equals(name)))
+                        .flatMap(name -> commands.stream().map(Offered::command).filter(other -> other.name()
+                                .equals(name)))
                         .map(other -> new Button(other.name(), other.help(), List.of(other.arguments())))
                         .toList();
-                panels.add(new Shown(one.command().name(), panel.title(), List.of(panel.bars()), List.of(panel.rates()), buttons));
+                panels.add(new Shown(
+                        one.command().name(), panel.title(), List.of(panel.bars()), List.of(panel.rates()), buttons));
             }
         }
         return panels;
@@ -76,12 +82,15 @@ final class PluginCalls {
             CommandCalls.require(rights, command.need(), command.name());
             return CommandCalls.all(CommandCalls.succeeded(execute(offered, arguments, rights)));
         };
-        return command.isChange() ? CommandCalls.audited(command, call, rights, run) : run.apply(call.parameters("arg"));
+        return command.isChange()
+                ? CommandCalls.audited(command, call, rights, run)
+                : run.apply(call.parameters("arg"));
     }
 
     private Commands.Result execute(Offered offered, List<String> arguments, Rights rights) {
         if (!running.tryAcquire()) {
-            throw new Refusal(Refusal.UNAVAILABLE, "too many commands of plugins run: limit=" + MAX_RUNNING + ", try again");
+            throw new Refusal(
+                    Refusal.UNAVAILABLE, "too many commands of plugins run: limit=" + MAX_RUNNING + ", try again");
         }
         try {
             return shell.get().orElseThrow(CommandCalls::noShell).run(offered.command(), rights, arguments);

@@ -27,7 +27,7 @@ public final class Routes {
     private final Backend backend;
     private final Supplier<Guards> guards;
     private final Logins logins;
-private final PluginCalls plugins;
+    private final PluginCalls plugins;
     private final Map<Route, Responder> responders = new LinkedHashMap<>();
 
     record Route(String method, String path) {}
@@ -45,7 +45,7 @@ private final PluginCalls plugins;
         this.backend = backend;
         this.guards = guards;
         this.plugins = new PluginCalls(backend.plugins());
-this.logins = new Logins(backend, guards, plugins);
+        this.logins = new Logins(backend, guards, plugins);
         add("GET", "/status", this::status);
         add("GET", "/openapi.json", this::description);
         add("POST", "/session", logins::begin);
@@ -91,8 +91,8 @@ this.logins = new Logins(backend, guards, plugins);
 
     private Responder responder(Call call) {
         Route wanted = new Route(call.method(), call.path());
-Map<Route, Responder> known = responders.containsKey(wanted) ? responders : withPlugins();
-Responder found = known.get(wanted);
+        Map<Route, Responder> known = responders.containsKey(wanted) ? responders : withPlugins();
+        Responder found = known.get(wanted);
         if (found != null) {
             return found;
         }
@@ -108,21 +108,22 @@ Responder found = known.get(wanted);
     }
 
     private Map<Route, Responder> withPlugins() {
-Map<Route, Responder> known = new HashMap<>(responders);
-for (PluginRoutes.Offered one : plugins.offered()) {
-known.put(routeOf(PluginCalls.allowed(one)), call -> plugins.run(one, call, logins.rights(call)));
-}
-return known;
-}
+        Map<Route, Responder> known = new HashMap<>(responders);
+        for (PluginRoutes.Offered one : plugins.offered()) {
+            known.put(routeOf(PluginCalls.allowed(one)), call -> plugins.run(one, call, logins.rights(call)));
+        }
+        return known;
+    }
 
-/** Has the routes of plugins only for a user who may call them. */
-private Object description(Call call) throws IOException {
-boolean hasSession = guards.get().takesSecrets(call.isPrivate()) && backend.users().sessions().find(call.sessionKey()).isPresent();
-List<PluginRoutes.Offered> offered = hasSession ? plugins.offeredTo(logins.rights(call)) : List.of();
-return OpenApi.description(offered.stream().map(PluginCalls::allowed).toList());
-}
+    /** Has the routes of plugins only for a user who may call them. */
+    private Object description(Call call) throws IOException {
+        boolean hasSession = guards.get().takesSecrets(call.isPrivate())
+                && backend.users().sessions().find(call.sessionKey()).isPresent();
+        List<PluginRoutes.Offered> offered = hasSession ? plugins.offeredTo(logins.rights(call)) : List.of();
+        return OpenApi.description(offered.stream().map(PluginCalls::allowed).toList());
+    }
 
-private Object status(Call call) {
+    private Object status(Call call) {
         Readiness.State state = backend.readiness().state();
         boolean takesSecrets = guards.get().takesSecrets(call.isPrivate());
         return new Status(

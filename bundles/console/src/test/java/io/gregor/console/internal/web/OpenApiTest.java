@@ -33,7 +33,8 @@ class OpenApiTest {
                 .forEachEntry((path, operations) -> operations.forEachEntry(
                         (method, operation) -> described.add(new Routes.Route(method.toUpperCase(Locale.ROOT), path))));
 
-        Routes routes = new Routes(new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of(), false));
+        Routes routes = new Routes(
+                new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of(), false));
 
         assertThat(described).containsExactlyInAnyOrderElementsOf(routes.all());
     }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** A browser on another machine, without TLS. */
 class RemoteClientTest {
-    private final Routes routes =
-            new Routes(new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of("node"), false));
+    private final Routes routes = new Routes(
+            new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of("node"), false));
 
     @Test
     void canNeitherLogInNorUseASession() throws IOException {

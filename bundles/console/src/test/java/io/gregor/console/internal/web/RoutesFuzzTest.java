@@ -203,7 +203,8 @@ class RoutesFuzzTest {
                 null,
                 new OneUser(sessions),
                 (role, afterMs) -> Optional.empty(),
-                () -> Optional.of(shell), Optional::empty);
+                () -> Optional.of(shell),
+                Optional::empty);
         new Routes(backend, () -> new Guards(Set.of("node"), true)).handle(exchange);
         return new Outcome(exchange, key, ran);
     }

@@ -72,7 +72,8 @@ final class PluginMetric {
                 try {
                     server.registerMBean(series, beanName(values));
                 } catch (JMException taken) {
-                    LOGGER.warn("a metric of a plugin is not shown: plugin={} metric={}", id.plugin(), id.name(), taken);
+                    LOGGER.warn(
+                            "a metric of a plugin is not shown: plugin={} metric={}", id.plugin(), id.name(), taken);
                 }
             }
         }
@@ -112,8 +113,8 @@ final class PluginMetric {
     }
 
     private ObjectName beanName(List<String> values) throws JMException {
-        StringBuilder name =
-                new StringBuilder("io.gregor:type=" + id.type() + ",plugin=" + quoted(id.plugin()) + ",name=" + id.name());
+        StringBuilder name = new StringBuilder(
+                "io.gregor:type=" + id.type() + ",plugin=" + quoted(id.plugin()) + ",name=" + id.name());
         for (int i = 0; i < values.size(); i++) {
             name.append(',').append(id.labels().get(i)).append('=').append(quoted(values.get(i)));
         }
@@ -170,13 +171,15 @@ final class PluginMetric {
             Consumer<List<String>> removal = id.type().equals(PluginSeries.GAUGE)
                     ? values -> dropSource(values, bundleId)
                     : PluginMetric.this::remove;
-            byValues.keySet().stream().filter(values -> labelValues.test(asDeclared(values))).forEach(removal);
+            byValues.keySet().stream()
+                    .filter(values -> labelValues.test(asDeclared(values)))
+                    .forEach(removal);
         }
 
         private List<String> sorted(@Nullable String... given) {
             if (given.length != sortedPlaces.length) {
-                throw new IllegalArgumentException(
-                        "metric=" + id.name() + " needs one value for each of labels=" + labels + ": values=" + given.length);
+                throw new IllegalArgumentException("metric=" + id.name() + " needs one value for each of labels="
+                        + labels + ": values=" + given.length);
             }
             String[] values = new String[given.length];
             for (int i = 0; i < given.length; i++) {

@@ -25,8 +25,7 @@ import org.osgi.framework.SynchronousBundleListener;
  * The metrics of all plugins. Plugins keep these objects, so they outlive every bundle that an update replaces. Shared:
  * any thread.
  */
-public final class PluginMetricsRegistry
-        implements ServiceFactory<PluginMetrics>, SynchronousBundleListener {
+public final class PluginMetricsRegistry implements ServiceFactory<PluginMetrics>, SynchronousBundleListener {
     private final Supplier<MBeanServer> server;
 
     @GuardedBy("this")
@@ -79,7 +78,8 @@ public final class PluginMetricsRegistry
 
     /** The counts stay, because a component is also deactivated while one of its services is away. */
     @Override
-    public synchronized void ungetService(Bundle user, ServiceRegistration<PluginMetrics> registration, PluginMetrics service) {
+    public synchronized void ungetService(
+            Bundle user, ServiceRegistration<PluginMetrics> registration, PluginMetrics service) {
         metrics.values().forEach(metric -> metric.dropSources(user.getBundleId()));
     }
 
@@ -144,7 +144,8 @@ public final class PluginMetricsRegistry
 
         private PluginMetric.Handle handle(String type, String name, String... labels) {
             PluginMetrics.checkNames(name, labels);
-            var id = new PluginMetric.Id(type, plugin, name, Stream.of(labels).sorted().toList());
+            var id = new PluginMetric.Id(
+                    type, plugin, name, Stream.of(labels).sorted().toList());
             return declare(bundleId, id).handle(List.of(labels), bundleId, action -> whileRunning(bundleId, action));
         }
     }

@@ -109,7 +109,8 @@ final class PluginSeries implements DynamicMBean {
     public MBeanInfo getMBeanInfo() {
         Set<String> names = type.equals(GAUGE) ? Set.of(VALUE) : read().keySet();
         MBeanAttributeInfo[] attributes = names.stream()
-                .map(name -> new MBeanAttributeInfo(name, name.equals(COUNT) ? "long" : "double", name, true, false, false))
+                .map(name ->
+                        new MBeanAttributeInfo(name, name.equals(COUNT) ? "long" : "double", name, true, false, false))
                 .toArray(MBeanAttributeInfo[]::new);
         return new MBeanInfo(type, "A metric of a plugin", attributes, null, null, null);
     }

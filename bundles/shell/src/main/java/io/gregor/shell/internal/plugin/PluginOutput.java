@@ -55,12 +55,18 @@ record PluginOutput(CommandCall call) {
     }
 
     private Details details(Map<?, ?> values) {
-        Details details = new Details(values.keySet().stream().mapToInt(name -> String.valueOf(name).length()).max().orElse(0));
+        Details details = new Details(values.keySet().stream()
+                .mapToInt(name -> String.valueOf(name).length())
+                .max()
+                .orElse(0));
         values.forEach((key, value) -> {
             String name = String.valueOf(key);
             if (value instanceof Rows rows) {
                 Table table = table(rows, List.of());
-                details.print(name).printLines(table.text().indent(2).stripTrailing()).with(name, table).withNotes(table.notes());
+                details.print(name)
+                        .printLines(table.text().indent(2).stripTrailing())
+                        .with(name, table)
+                        .withNotes(table.notes());
             } else {
                 details.add(name, name, cell(value));
             }

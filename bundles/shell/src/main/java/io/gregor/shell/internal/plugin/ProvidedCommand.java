@@ -56,7 +56,8 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
 
     /** Runs it for the console. */
     Commands.Result respond(ShellCommand checked, Invoker user, List<String> arguments) throws InterruptedException {
-        if (checked.console() != declared().console() || checked.readOnly() != declared().readOnly()) {
+        if (checked.console() != declared().console()
+                || checked.readOnly() != declared().readOnly()) {
             throw new IllegalArgumentException("plugin=" + plugin + " has just been replaced: try again");
         }
         OutputOptions form = new OutputOptions(page(), List.copyOf(arguments));
@@ -86,7 +87,8 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
             LOGGER.warn("a command of a plugin has failed: plugin={} command={}", plugin, name(), cause);
             // The message of an unexpected exception may quote what the user must not see.
             String reason = user.clusterUser().isPresent() ? cause.getClass().getName() : message(cause);
-            throw new IllegalArgumentException("plugin=" + plugin + " has failed, see the node's log: " + reason, cause);
+            throw new IllegalArgumentException(
+                    "plugin=" + plugin + " has failed, see the node's log: " + reason, cause);
         }
     }
 
@@ -99,7 +101,9 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
     }
 
     private static boolean isRefusal(Throwable fault) {
-        return fault instanceof IllegalArgumentException || fault instanceof ApiException || fault instanceof ConfigException;
+        return fault instanceof IllegalArgumentException
+                || fault instanceof ApiException
+                || fault instanceof ConfigException;
     }
 
     static String message(Throwable fault) {
@@ -108,7 +112,11 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
     }
 
     private record Running(
-            List<String> arguments, ParsedArguments words, Invoker invoker, PrintStream console, AtomicReference<String> shown)
+            List<String> arguments,
+            ParsedArguments words,
+            Invoker invoker,
+            PrintStream console,
+            AtomicReference<String> shown)
             implements CommandCall {
         @Override
         public List<String> options(String name) {

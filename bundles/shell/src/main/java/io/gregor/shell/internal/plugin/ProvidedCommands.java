@@ -74,13 +74,20 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
         String plugin = String.valueOf(bundle.getSymbolicName());
         try {
             CommandProvider.commandsOf(provider.getClass()).forEach((name, method) -> {
-                if (isOfGogo(name) || named(name).anyMatch(other -> !other.plugin().equals(plugin))) {
-                    LOGGER.warn("two bundles have one command, and only one is called; rename it: plugin={} command={}", plugin, name);
+                if (isOfGogo(name)
+                        || named(name).anyMatch(other -> !other.plugin().equals(plugin))) {
+                    LOGGER.warn(
+                            "two bundles have one command, and only one is called; rename it: plugin={} command={}",
+                            plugin,
+                            name);
                 }
                 all.add(new ProvidedCommand(plugin, bundle.getBundleId(), provider, method));
             });
         } catch (RuntimeException | LinkageError wrong) {
-            LOGGER.error("the commands of a plugin are not offered: plugin={} reason={}", plugin, ProvidedCommand.message(wrong));
+            LOGGER.error(
+                    "the commands of a plugin are not offered: plugin={} reason={}",
+                    plugin,
+                    ProvidedCommand.message(wrong));
         }
     }
 
@@ -107,15 +114,20 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
     }
 
     private Stream<ProvidedCommand> serving(Predicate<String> isWanted) {
-        return all.stream().map(ProvidedCommand::name).filter(isWanted).distinct().sorted().flatMap(name -> find(name).stream());
+        return all.stream()
+                .map(ProvidedCommand::name)
+                .filter(isWanted)
+                .distinct()
+                .sorted()
+                .flatMap(name -> find(name).stream());
     }
 
     /** Reads again if a replacement has come in between, because each half of it alone may show no version. */
     private Optional<ProvidedCommand> find(String name) {
         Map<Long, ServingState> now = states;
         Map<String, Map<Long, ProvidedCommand>> byPlugin = new TreeMap<>();
-        named(name).forEach(command ->
-                byPlugin.computeIfAbsent(command.plugin(), plugin -> new HashMap<>()).putIfAbsent(command.bundleId(), command));
+        named(name).forEach(command -> byPlugin.computeIfAbsent(command.plugin(), plugin -> new HashMap<>())
+                .putIfAbsent(command.bundleId(), command));
         if (!now.equals(states)) {
             return find(name);
         }
@@ -147,7 +159,9 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
 
     @Override
     public List<CommandPage> matching(Predicate<String> isWanted) {
-        return Stream.concat(ofGogo.matching(isWanted).stream(), serving(isWanted).map(ProvidedCommand::page)).toList();
+        return Stream.concat(
+                        ofGogo.matching(isWanted).stream(), serving(isWanted).map(ProvidedCommand::page))
+                .toList();
     }
 
     @Override
@@ -158,7 +172,9 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
     @Override
     public List<String> suggest(String name, String argument) {
         try {
-            return find(name).map(command -> List.copyOf(command.provider().suggest(name, argument))).orElse(List.of());
+            return find(name)
+                    .map(command -> List.copyOf(command.provider().suggest(name, argument)))
+                    .orElse(List.of());
         } catch (RuntimeException | LinkageError ofPlugin) {
             return List.of();
         }
@@ -168,7 +184,8 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
     public List<PluginRoutes.Offered> offered() {
         return serving(name -> true)
                 .filter(command -> command.declared().console() != ShellCommand.Access.NONE)
-                .map(command -> new PluginRoutes.Offered(command.declared(), command.method().getAnnotation(Panel.class)))
+                .map(command -> new PluginRoutes.Offered(
+                        command.declared(), command.method().getAnnotation(Panel.class)))
                 .toList();
     }
 
@@ -182,7 +199,9 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
         } catch (IllegalArgumentException failed) {
             int status = failed instanceof UsageException ? 2 : 1;
             return new Commands.Result(
-                    failed.getCause() instanceof AuthorizationException ? DENIED : status, "", ProvidedCommand.message(failed));
+                    failed.getCause() instanceof AuthorizationException ? DENIED : status,
+                    "",
+                    ProvidedCommand.message(failed));
         }
     }
 
@@ -203,9 +222,11 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
         public Output parseAndCall(CommandSession session, String... typed) throws InterruptedException {
             Caller caller = Caller.of(session);
             if (!caller.isOwnUser()) {
-                throw new IllegalArgumentException("command=" + name + " is not Gregor's on this node; run it in the shell");
+                throw new IllegalArgumentException(
+                        "command=" + name + " is not Gregor's on this node; run it in the shell");
             }
-            return use(name, command -> command.run(new OwnUser(caller.user()), ProgressWaiter.console(session), typed));
+            return use(
+                    name, command -> command.run(new OwnUser(caller.user()), ProgressWaiter.console(session), typed));
         }
     }
 

@@ -53,12 +53,19 @@ class ProvidedCommandsTest {
                     .note("node 2 is away");
         }
 
-        @ShellCommand(name = "rule:dry-run", help = "tries a rule", example = "rule:dry-run orders --mode observe",
-                arguments = {"TOPIC: its name", "[--mode MODE]: what happens", "[--schema FILE]"}, console = Access.LOGIN)
+        @ShellCommand(
+                name = "rule:dry-run",
+                help = "tries a rule",
+                example = "rule:dry-run orders --mode observe",
+                arguments = {"TOPIC: its name", "[--mode MODE]: what happens", "[--schema FILE]"},
+                console = Access.LOGIN)
         public Map<String, ?> dryRun(CommandCall call) {
-            call.require(AclOperation.ALTER, ResourceType.TOPIC, call.arguments().get(0));
+            call.require(
+                    AclOperation.ALTER, ResourceType.TOPIC, call.arguments().get(0));
             List.of("half", "half", "all").forEach(call::progress);
-            Object mode = call.option("--schema").<Object>map(call::file).orElse(call.option("--mode").orElse("none"));
+            Object mode = call.option("--schema")
+                    .<Object>map(call::file)
+                    .orElse(call.option("--mode").orElse("none"));
             return new TreeMap<>(Map.of("by", call.user(), "mode", mode, "plan", new Rows("GROUP").add("payroll")));
         }
 
@@ -95,8 +102,9 @@ class ProvidedCommandsTest {
 
     private final CommandProcessorImpl processor = new CommandProcessorImpl(THREAD_IO);
     private final List<CommandPage> pages = new ArrayList<>();
-    private final ProvidedCommands commands = new ProvidedCommands(isWanted ->
-            pages.stream().filter(page -> isWanted.test(page.scope() + ":" + page.function())).toList());
+    private final ProvidedCommands commands = new ProvidedCommands(isWanted -> pages.stream()
+            .filter(page -> isWanted.test(page.scope() + ":" + page.function()))
+            .toList());
     private final Rules first = new Rules(() -> "first");
 
     @BeforeAll
@@ -111,10 +119,13 @@ class ProvidedCommandsTest {
 
     @BeforeEach
     void addCommands() {
-        Stream.of(new ShellCommands(commands), new HelpCommands(commands)).flatMap(DeclaredCommand::of).forEach(command -> {
-            processor.addCommand(command.page().scope(), command, command.page().function());
-            pages.add(command.page());
-        });
+        Stream.of(new ShellCommands(commands), new HelpCommands(commands))
+                .flatMap(DeclaredCommand::of)
+                .forEach(command -> {
+                    processor.addCommand(
+                            command.page().scope(), command, command.page().function());
+                    pages.add(command.page());
+                });
         deploy(1, first);
     }
 
@@ -126,7 +137,8 @@ class ProvidedCommandsTest {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = new CommandRunner(processor, commands).run(List.of(words), new Caller("jane"), output, errors);
-        return new Result(status, output.toString(UTF_8).strip(), errors.toString(UTF_8).strip());
+        return new Result(
+                status, output.toString(UTF_8).strip(), errors.toString(UTF_8).strip());
     }
 
     private Result route(String name, String... arguments) {
@@ -136,17 +148,21 @@ class ProvidedCommandsTest {
 
     @Test
     void aTableIsAlignedAndEscaped() {
-        assertThat(shell("rule:list").output().lines()).containsExactly(
-                "TOPIC     LAST-CLIENT  HITS    AGE",
-                "orders    a\\x1b[2J\\nb     7      -",
-                "salaries  payroll      1200  1m30s",
-                "",
-                "node 2 is away");
+        assertThat(shell("rule:list").output().lines())
+                .containsExactly(
+                        "TOPIC     LAST-CLIENT  HITS    AGE",
+                        "orders    a\\x1b[2J\\nb     7      -",
+                        "salaries  payroll      1200  1m30s",
+                        "",
+                        "node 2 is away");
     }
 
     @Test
     void aTableIsFilteredSortedAndPrintedAsJson() {
-        Result salaries = new Result(0, "[{\"topic\":\"salaries\",\"lastClient\":\"payroll\",\"hits\":1200,\"ageMs\":90000}]", "node 2 is away");
+        Result salaries = new Result(
+                0,
+                "[{\"topic\":\"salaries\",\"lastClient\":\"payroll\",\"hits\":1200,\"ageMs\":90000}]",
+                "node 2 is away");
 
         assertThat(shell("rule:list --sort -hits --top 1 -o json")).isEqualTo(salaries);
         assertThat(shell("rule:list", "1200", "-o", "json")).isEqualTo(salaries);
@@ -157,7 +173,8 @@ class ProvidedCommandsTest {
         assertThat(shell("rule:dry-run orders --mode 007").output().lines())
                 .containsExactly("half", "all", "by    jane", "mode  007", "plan", "  GROUP", "  payroll");
         assertThat(shell("rule:dry-run orders -o json"))
-                .isEqualTo(new Result(0, "{\"by\":\"jane\",\"mode\":\"none\",\"plan\":[{\"group\":\"payroll\"}]}", "half\nall"));
+                .isEqualTo(new Result(
+                        0, "{\"by\":\"jane\",\"mode\":\"none\",\"plan\":[{\"group\":\"payroll\"}]}", "half\nall"));
     }
 
     @Test
@@ -173,7 +190,11 @@ class ProvidedCommandsTest {
 
     @Test
     void wrongUsageDoesNotReachThePlugin() {
-        assertThat(List.of(shell("rule:dry-run"), shell("rule:dry-run orders --mod x"), shell("rule:ask more"), route("rule:list", "--help")))
+        assertThat(List.of(
+                        shell("rule:dry-run"),
+                        shell("rule:dry-run orders --mod x"),
+                        shell("rule:ask more"),
+                        route("rule:list", "--help")))
                 .allMatch(result -> result.status() == 2 && result.output().isEmpty());
     }
 
@@ -225,16 +246,23 @@ class ProvidedCommandsTest {
 
     @Test
     void noFilterOrOrderRevealsAHiddenRow() {
-        assertThat(route("rule:list", "--sort", "-hits", "--top", "1", "-o", "text").output()).startsWith("[{\"topic\":\"orders\"");
+        assertThat(route("rule:list", "--sort", "-hits", "--top", "1", "-o", "text")
+                        .output())
+                .startsWith("[{\"topic\":\"orders\"");
         assertThat(route("rule:list", "payroll").output()).isEqualTo("[]");
-        assertThat(route("rule:dry-run", "orders")).isEqualTo(new Result(0, "{\"by\":\"User:alice\",\"mode\":\"none\",\"plan\":[]}", ""));
+        assertThat(route("rule:dry-run", "orders"))
+                .isEqualTo(new Result(0, "{\"by\":\"User:alice\",\"mode\":\"none\",\"plan\":[]}", ""));
     }
 
     @Test
     void aUserOfTheClusterNeedsTheRightAndNamesNoFile() {
-        assertThat(route("rule:dry-run", "salaries")).isEqualTo(new Result(
-                PluginRoutes.DENIED, "", "not allowed to principal=User:alice: the command needs ALTER on topic=salaries"));
-        assertThat(route("rule:dry-run", "orders", "--schema=/order.json").status()).isEqualTo(PluginRoutes.DENIED);
+        assertThat(route("rule:dry-run", "salaries"))
+                .isEqualTo(new Result(
+                        PluginRoutes.DENIED,
+                        "",
+                        "not allowed to principal=User:alice: the command needs ALTER on topic=salaries"));
+        assertThat(route("rule:dry-run", "orders", "--schema=/order.json").status())
+                .isEqualTo(PluginRoutes.DENIED);
         assertThat(shell("rule:dry-run orders --schema order.json").errors()).contains("must be an absolute path");
     }
 
