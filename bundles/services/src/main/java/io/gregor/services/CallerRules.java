@@ -12,6 +12,7 @@ import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.services.internal.Guards;
 import io.gregor.shared.services.PropertyValues;
 import io.gregor.shared.topics.PluginTopicConfigs;
+import io.gregor.shared.topics.TopicPatterns;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -157,11 +158,7 @@ final class CallerRules implements Clients, Guards {
     }
 
     private static boolean names(ServiceReference<?> filter, String topic) {
-        return texts(filter, "topic").stream()
-                .filter(pattern -> !pattern.equals("*") || !topic.startsWith("__"))
-                .anyMatch(pattern -> pattern.endsWith("*")
-                        ? topic.startsWith(pattern.substring(0, pattern.length() - 1))
-                        : pattern.equals(topic));
+        return new TopicPatterns(texts(filter, "topic")).has(topic);
     }
 
     private static List<String> texts(ServiceReference<?> service, String property) {

@@ -1,4 +1,4 @@
-/** The settings that plugins have on topics, as the metadata stores them. */
+/** What plugins have to do with topics: their settings as the metadata stores them, and the patterns of filters. */
 @NullMarked
 package io.gregor.shared.topics;
 

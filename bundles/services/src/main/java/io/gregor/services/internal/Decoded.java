@@ -1,22 +1,17 @@
 package io.gregor.services.internal;
 
+import io.gregor.shared.fetch.AbortedBatches;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -38,21 +33,13 @@ record Decoded(
     private static final int OVERHEAD_BYTES = 128;
 
     static Decoded of(TopicIdPartition partition, FetchResponseData.PartitionData data, long from) {
-        Queue<AbortedTransaction> ahead =
-                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        ahead.addAll(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
-        Set<Long> aborting = new HashSet<>();
+        AbortedBatches aborted = new AbortedBatches(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
         List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
         long next = from;
         long bytes = 0;
         for (RecordBatch batch : FetchResponse.recordsOrFail(data).batches()) {
             batch.ensureValid();
-            while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset()) {
-                aborting.add(ahead.remove().producerId());
-            }
-            if (batch.isControlBatch()) {
-                aborting.remove(batch.producerId());
-            } else if (!batch.isTransactional() || !aborting.contains(batch.producerId())) {
+            if (!aborted.isAborted(batch) && !batch.isControlBatch()) {
                 try (CloseableIterator<Record> records =
                         batch.streamingIterator(BufferSupplier.NO_CACHING, LIMIT_BYTES)) {
                     while (records.hasNext()) {

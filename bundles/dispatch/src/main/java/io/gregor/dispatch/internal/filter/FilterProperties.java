@@ -4,6 +4,7 @@ import io.gregor.api.FiltersApis;
 import io.gregor.dispatch.internal.request.NewApiKeys;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.services.PropertyValues;
+import io.gregor.shared.topics.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.FiltersApis;
 import io.gregor.internal.cluster.Peers;
+import io.gregor.shared.topics.TopicPatterns;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;

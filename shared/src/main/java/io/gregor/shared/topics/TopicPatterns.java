@@ -1,19 +1,19 @@
-package io.gregor.dispatch.internal.filter;
+package io.gregor.shared.topics;
 
 import java.util.List;
 
 /** The topics that a filter declares: names, and prefixes that end in a star. Immutable. */
-record TopicPatterns(List<String> patterns) {
+public record TopicPatterns(List<String> patterns) {
 
-    static boolean isValid(String pattern) {
+    public static boolean isValid(String pattern) {
         return !pattern.isEmpty() && pattern.matches("[\\w.-]*+\\*?");
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return patterns.isEmpty();
     }
 
-    boolean has(String topic) {
+    public boolean has(String topic) {
         return patterns.stream().anyMatch(pattern -> matches(pattern, topic));
     }
 
