@@ -47,7 +47,8 @@ record ClosedTopics(TopicPatterns topics, DispatchedRequest request, TopicNames 
             return areIn(() -> RequestConvertToJson.response(body, request.responseVersion())) ? null : response;
         }
         for (FetchableTopicResponse topic : fetch.data().responses()) {
-            if (topic.topic() == null || topic.topic().isEmpty() ? has(topic.topicId()) : topics.has(topic.topic())) {
+            boolean hasOnlyId = topic.topic() == null || topic.topic().isEmpty();
+            if (hasOnlyId ? has(topic.topicId()) : topics.has(topic.topic())) {
                 topic.setPartitions(topic.partitions().stream()
                         .map(one ->
                                 FetchResponse.partitionResponse(one.partitionIndex(), Errors.NOT_LEADER_OR_FOLLOWER))

@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.filter;
 
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,7 +41,7 @@ final class FilterClock implements LongSupplier {
         State seen;
         long nowNs;
         do { // a thread that lost its core in between would take that for a pause
-            seen = state.get();
+            seen = Objects.requireNonNull(state.get());
             nowNs = realNs.getAsLong();
         } while (!seen.equals(state.get()));
         if (!isRead) {
@@ -53,7 +54,7 @@ final class FilterClock implements LongSupplier {
     }
 
     private void tick() {
-        State last = state.get();
+        State last = Objects.requireNonNull(state.get());
         long nowNs = realNs.getAsLong();
         int ticksLeft = isRead ? IDLE_TICKS : last.ticksLeft - 1;
         isRead = false;
