@@ -60,7 +60,7 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     private final Map<String, Map<String, String>> states = new HashMap<>();
     private final Map<String, Long> epochs = new HashMap<>();
     private final Set<Denial> denials = new HashSet<>();
-    private final Map<RequestContext, Duration> throttles = new IdentityHashMap<>();
+    private final IdentityHashMap<RequestContext, Duration> throttles = new IdentityHashMap<>();
 
     private record Denial(KafkaPrincipal principal, AclOperation operation, ResourceType type, String name) {}
 

@@ -1,7 +1,6 @@
 package io.gregor.dispatch.internal.filter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -182,20 +181,12 @@ public final class BoundFilter {
         return Math.max(0, inFlight.sum());
     }
 
-    /** Whether both are the same filter, also across a replacement. A request passes only one of them. */
+    /** Whether both are the same service, or one component in two versions. A request passes only one of them. */
     boolean isVersionOf(BoundFilter other) {
         return reference.equals(other.reference)
-                || (order.place() == other.order.place() && !Objects.equals(bundle, other.bundle));
-    }
-
-    /** Whether a version of this filter is in the list. */
-    boolean isAmong(List<BoundFilter> filters) {
-        for (BoundFilter other : filters) {
-            if (isVersionOf(other)) {
-                return true;
-            }
-        }
-        return false;
+                || (!order.name().isEmpty()
+                        && order.place() == other.order.place()
+                        && !Objects.equals(bundle, other.bundle));
     }
 
     /** Whether a processor may call it. Its activation could block. */

@@ -97,7 +97,7 @@ final class PartitionExecution implements FilterCall.Owner {
             throw retriable(closure);
         }
         for (BoundFilter filter : filters.of(topic)) {
-            if (!filter.isAmong(passed)) {
+            if (!passed.contains(filter)) {
                 return filter;
             }
         }
@@ -158,21 +158,20 @@ final class PartitionExecution implements FilterCall.Owner {
         if (filter.settings().isClosed()) {
             throw unavailable(filter, why);
         }
-        discardCall();
-        return pass(filter);
-    }
-
-    private @Nullable Progress restart() {
-        discardCall();
-        filters = filters.current();
-        return null;
-    }
-
-    private void discardCall() {
         if (running != null) {
             running.records().rollBack();
             running = null;
         }
+        return pass(filter);
+    }
+
+    /** Begins again with the original records, because a new version may divide its work differently among its filters. */
+    private @Nullable Progress restart() {
+        decoded = null;
+        running = null;
+        passed.clear();
+        filters = filters.current();
+        return null;
     }
 
     private DecodedBatches decoded() {

@@ -158,6 +158,21 @@ class FilterWaitsTest {
     }
 
     @Test
+    void filterWithoutANameIsNotTakenForOneThatHasPassed() {
+        FakeBundle old = new FakeBundle(5, "plugin");
+        node.filters.add(old.bundle(), renaming, HEARTBEAT, "component.name", "");
+        node.filters.add(old.bundle(), naming("old guard"), HEARTBEAT, "component.name", "");
+        node.heartbeat();
+        node.services.servingStates.replace(Map.of(old.id(), ServingState.REPLACED));
+        node.filters.add(new FakeBundle(6, "plugin").bundle(), naming("new guard"), HEARTBEAT, "component.name", "");
+
+        result.complete("found");
+        node.runOne();
+
+        assertThat(node.seen).containsExactly("new guard", "handler found");
+    }
+
+    @Test
     void waitEndsWhenItsFilterIsUnregistered() {
         FakeReference<RequestFilter> filter = node.filters.add(renaming, HEARTBEAT);
         node.heartbeat();

@@ -13,7 +13,9 @@ import io.gregor.dispatch.internal.Frames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
+import io.gregor.internal.plugin.ServingState;
 import io.gregor.shared.topics.PluginTopicConfigs;
+import io.gregor.testing.FakeBundle;
 import io.gregor.testing.FakeReference;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -163,6 +165,29 @@ class RecordFiltersTest {
         node.runOne();
 
         assertThat(results()).containsExactly("a1 b1", "NOT_ENOUGH_REPLICAS", "a3 b3");
+    }
+
+    @Test
+    void recordsPassAllFiltersOfOneVersionWhenThePluginIsReplacedDuringAWait() {
+        FakeBundle old = new FakeBundle(5, "plugin");
+        FakeBundle next = new FakeBundle(6, "plugin");
+        Object[] nameless = {"component.name", "", "filter.name", "test", "topic", "t"};
+        CompletableFuture<String> result = new CompletableFuture<>();
+        node.filters.add(
+                old.bundle(),
+                onWrite(records -> records.suspend(result, TIMEOUT, suffix -> append(records, suffix))),
+                0,
+                nameless);
+        node.filters.add(old.bundle(), onWrite(records -> append(records, "2")), 0, nameless);
+        write("t");
+        node.services.servingStates.replace(Map.of(old.id(), ServingState.REPLACED));
+        node.filters.add(next.bundle(), onWrite(records -> append(records, "3")), 0, nameless);
+        node.filters.add(next.bundle(), onWrite(records -> append(records, "4")), 0, nameless);
+
+        result.complete("1");
+        node.runOne();
+
+        assertThat(results()).containsExactly("a34 b34");
     }
 
     @Test
