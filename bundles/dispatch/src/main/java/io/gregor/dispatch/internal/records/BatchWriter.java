@@ -24,9 +24,13 @@ import org.jspecify.annotations.Nullable;
  * must still show that offset. Some clients ignore an empty batch, or a batch's end beyond its last record. Every client
  * that knows transactions steps over a marker, so such a response ends in the commit marker of a producer that does not
  * exist.
+ *
+ * <p>kafka-python 2.0.2 shows markers to the application, so its response ends in an empty batch. It also throws if a
+ * response has batches but no record, and gets a marker below every offset for that, which it skips.
  */
 final class BatchWriter {
     private static final long NO_REAL_PRODUCER = Long.MAX_VALUE;
+    private static final long BELOW_EVERY_OFFSET = -1;
 
     /** Spare capacity, so that a few longer values do not force a larger buffer. */
     private static final int ROOM_BYTES = 512;
@@ -55,8 +59,11 @@ final class BatchWriter {
 
     /** The added batches, in a form that moves the consumer behind {@code last}. */
     MemoryRecords endAt(RecordBatch last, boolean skipsControlBatches) {
+        if (batches.isEmpty() && !skipsControlBatches) {
+            batches.add(marker(BELOW_EVERY_OFFSET, last).firstBatch());
+        }
         if (batches.isEmpty() || batches.get(batches.size() - 1).lastOffset() < last.lastOffset()) {
-            batches.add((skipsControlBatches ? marker(last) : empty(last)).firstBatch());
+            batches.add((skipsControlBatches ? marker(last.lastOffset(), last) : empty(last)).firstBatch());
         }
         ByteBuffer all = ByteBuffer.allocate(
                 batches.stream().mapToInt(RecordBatch::sizeInBytes).reduce(0, Math::addExact));
@@ -64,9 +71,9 @@ final class BatchWriter {
         return MemoryRecords.readableRecords(all.flip());
     }
 
-    private static MemoryRecords marker(RecordBatch last) {
+    private static MemoryRecords marker(long offset, RecordBatch last) {
         return MemoryRecords.withEndTransactionMarker(
-                last.lastOffset(),
+                offset,
                 0,
                 last.partitionLeaderEpoch(),
                 NO_REAL_PRODUCER,

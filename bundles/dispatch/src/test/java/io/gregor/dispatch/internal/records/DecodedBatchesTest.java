@@ -107,7 +107,8 @@ class DecodedBatchesTest {
         "d,    true,  10:a 11:b 12:c 13:marker",
         "bcd,  true,  10:a 13:marker",
         "abcd, true,  13:marker",
-        "abcd, false, 13:empty"
+        "bcd,  false, 10:a 13:empty",
+        "abcd, false, -1:marker 13:empty"
     })
     void responseStillShowsItsLastOffset(String hidden, boolean skipsControlBatches, String expected) {
         DecodedBatches decoded =
