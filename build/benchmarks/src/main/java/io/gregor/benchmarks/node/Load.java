@@ -2,6 +2,7 @@ package io.gregor.benchmarks.node;
 
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.Shape;
+import io.gregor.benchmarks.cluster.Target;
 import java.util.List;
 
 /** A group of cases that share their nodes and one table. {@link Runs} calls it on the main thread. */
@@ -17,6 +18,10 @@ interface Load {
     record Case(String name, String unit, Measurement measurement) {}
 
     Shape shape();
+
+    default boolean runsOn(Target target) {
+        return true;
+    }
 
     /** Called once for each target, before the cases. The nodes run, except a {@link Shape#FRESH_NODE}. */
     void prepare(Cluster cluster) throws Exception;

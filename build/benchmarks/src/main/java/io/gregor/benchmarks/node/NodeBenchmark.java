@@ -19,7 +19,17 @@ import java.util.stream.Stream;
 public final class NodeBenchmark {
     /** The loads of one shape follow each other. {@code connections} comes late, as its full collections shrink a heap. */
     static final Options.Syntax SYNTAX = new Options.Syntax(
-            List.of("small", "latency", "produce", "fetch", "groups", "connections", "start", "partitions", "replicas"),
+            List.of(
+                    "small",
+                    "latency",
+                    "produce",
+                    "fetch",
+                    "groups",
+                    "connections",
+                    "start",
+                    "partitions",
+                    "replicas",
+                    "filters"),
             Set.of("--baseline", "--cases"),
             Map.of(
                     "--runs", new Options.Range(3, 1, 1_000),
@@ -91,6 +101,10 @@ public final class NodeBenchmark {
             loads.put(name, new Runs(load, options));
         }
         loads.values().removeIf(runs -> !runs.hasCases());
+        if (loads.isEmpty() && !options.has("--cases")) {
+            throw new IllegalArgumentException(
+                    "--loads=" + String.join(",", options.loads()) + " needs --targets gregor");
+        }
         if (loads.isEmpty()) {
             throw new IllegalArgumentException("--cases matches none of: " + String.join("; ", known));
         }
@@ -107,6 +121,7 @@ public final class NodeBenchmark {
             case "connections" -> new ConnectionsLoad(options, warmUp);
             case "start" -> new StartLoad();
             case "partitions" -> new PartitionsLoad(options);
+            case "filters" -> new FiltersLoad(options, warmUp);
             default -> new ReplicasLoad(options);
         };
     }

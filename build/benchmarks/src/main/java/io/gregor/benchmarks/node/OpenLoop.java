@@ -19,7 +19,7 @@ import org.HdrHistogram.Histogram;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Sends requests at a fixed rate, whether or not the earlier ones are answered. Owned by the main thread, which reads
+ * Sends requests at a fixed rate, whether or not the earlier ones are answered. Owned by its caller, which reads
  * the responses while a second thread writes; the two share only the sockets and the immutable {@link Schedule}.
  */
 final class OpenLoop implements AutoCloseable {
@@ -57,8 +57,9 @@ final class OpenLoop implements AutoCloseable {
         }
     }
 
-    /** Runs once, and returns the latencies in nanoseconds. */
+    /** Returns the latencies in nanoseconds. */
     Histogram run(int perSecond, int requests) throws Exception {
+        lines.forEach(line -> line.responses = 0);
         Schedule schedule = new Schedule(System.nanoTime() + START_DELAY.toNanos(), perSecond, requests, lines.size());
         FutureTask<Schedule> writing = new FutureTask<>(() -> write(schedule));
         new Thread(writing, "open-loop").start();

@@ -41,7 +41,9 @@ final class Runs {
         cases = load.cases().stream()
                 .filter(each -> options.wantsCase(each.name()))
                 .toList();
-        clusters = Cluster.of(load.shape(), options);
+        clusters = Cluster.of(load.shape(), options).stream()
+                .filter(cluster -> load.runsOn(cluster.target()))
+                .toList();
         table = new Table(cases.stream().map(Load.Case::name).toList(), options.has("--baseline"));
     }
 
@@ -50,7 +52,7 @@ final class Runs {
     }
 
     boolean hasCases() {
-        return !cases.isEmpty();
+        return !cases.isEmpty() && !clusters.isEmpty();
     }
 
     boolean isComplete() {

@@ -89,7 +89,7 @@ final class BenchedDispatch {
     private record Filters() implements BoundFilter.Source {
         @Override
         public Object open(ServiceReference<?> reference) {
-            return ((BenchedReference<RequestFilter>) reference).service();
+            return ((BenchedReference<?>) reference).service();
         }
 
         @Override

@@ -28,6 +28,14 @@ class NodeOptionsTest {
     }
 
     @Test
+    void filtersAreMeasuredOnlyOnGregor() {
+        assertThat(NodeBenchmark.chosen(node())).containsKey("filters");
+        assertThat(NodeBenchmark.chosen(node("--targets", "kafka"))).doesNotContainKey("filters");
+        assertThatThrownBy(() -> NodeBenchmark.chosen(node("--targets", "kafka", "--loads", "filters")))
+                .hasMessage("--loads=filters needs --targets gregor");
+    }
+
+    @Test
     void optionOfTheOtherScriptIsUnknown() {
         assertThatThrownBy(() -> node("--kills", "1")).hasMessage("unknown option=--kills");
     }
