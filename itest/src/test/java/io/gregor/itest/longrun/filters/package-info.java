@@ -1,0 +1,2 @@
+/** Four client libraries against record filters. */
+package io.gregor.itest.longrun.filters;
