@@ -44,9 +44,10 @@ def write(mode, codec, topic, partition, end, *keys):
             producer.produce(topic, key=key, value=key + padding, partition=int(partition), on_delivery=on_delivery)
         except KafkaException as transaction_has_failed:
             errors[key] = transaction_has_failed
-    # After an error, a transaction sends no more, and only its abort fails the queued records.
-    while producer.flush(0.01) and not (errors and mode == "transactional"):
-        pass
+    while producer.flush(0.01):
+        # A failed transaction sends no more. Its abort purges only once, and waits for a batch that is queued again later.
+        if errors and mode == "transactional":
+            producer.purge(in_flight=False)
     if mode == "transactional" and (errors or end == "abort"):
         producer.abort_transaction()
     elif mode == "transactional":
