@@ -2,7 +2,6 @@
 
 usage: python3 filtered-librdkafka.py BOOTSTRAP PADDING
 """
-import functools
 import os
 import sys
 import threading
@@ -11,14 +10,14 @@ import traceback
 from confluent_kafka import Consumer, KafkaException, Producer
 
 bootstrap, padding = sys.argv[1:]
+producers = {}
 
 
 def report(*words):
     os.write(1, (" ".join(words) + "\n").encode())
 
 
-@functools.cache
-def producer_of(mode, codec, topic):
+def connect(mode, codec, topic):
     settings = {"bootstrap.servers": bootstrap, "compression.type": codec, "batch.num.messages": 4, "enable.idempotence": mode != "plain"}
     if mode == "transactional":
         settings["transactional.id"] = f"librdkafka-{codec}"
@@ -30,7 +29,9 @@ def producer_of(mode, codec, topic):
 
 
 def write(mode, codec, topic, partition, end, *keys):
-    producer = producer_of(mode, codec, topic)
+    if (mode, codec) not in producers:
+        producers[mode, codec] = connect(mode, codec, topic)
+    producer = producers[mode, codec]
     errors = {}
 
     def on_delivery(error, record):
@@ -52,6 +53,8 @@ def write(mode, codec, topic, partition, end, *keys):
         producer.abort_transaction()
     elif mode == "transactional":
         producer.commit_transaction()
+    if errors and mode == "transactional":
+        del producers[mode, codec]  # it keeps its epoch, so the gap in its sequence would fail the next transaction
     for key, error in errors.items():
         report("failed", key, str(error))
 
