@@ -4,16 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.gregor.shared.secrets.SecretKeys;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AlterConfigsRequest;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 
@@ -50,6 +53,14 @@ final class RequestSecrets {
             data.resources().forEach(resource -> resource.configs()
                     .forEach(config -> config.setValue(shown(resource.resourceType(), config.name(), config.value()))));
             return new IncrementalAlterConfigsRequest.Builder(data).build(alter.version());
+        }
+        if (request instanceof CreateTopicsRequest create) {
+            CreateTopicsRequestData data = create.data().duplicate();
+            data.topics().stream()
+                    .flatMap(topic -> topic.configs().stream())
+                    .filter(config -> PluginTopicConfigs.isOfPlugin(config.name()))
+                    .forEach(config -> config.setValue(Password.HIDDEN));
+            return new CreateTopicsRequest(data, create.version());
         }
         return request;
     }

@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData.DescribedDelegationToken;
 import org.apache.kafka.common.message.EnvelopeRequestData;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AlterConfigsRequest;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +79,26 @@ class RequestSecretsTest {
                 .toString();
 
         assertThat(shown).contains("sasl.jaas.config", "4711").doesNotContain(SECRET);
+    }
+
+    @Test
+    void valuesOfPluginsOnTopicsAreNotShown() {
+        String key = "filter.a.pin";
+        var topic = new CreateTopicsRequestData.CreatableTopic();
+        var config = new CreateTopicsRequestData.CreatableTopicConfig();
+        topic.configs().add(config.setName(key).setValue(SECRET));
+        var create = new CreateTopicsRequestData();
+        create.topics().add(topic);
+        var resource = new AlterConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id());
+        resource.configs().add(new AlterableConfig().setName(key).setValue(SECRET));
+        var alter = new IncrementalAlterConfigsRequestData();
+        alter.resources().add(resource);
+
+        var created = RequestLog.body(new CreateTopicsRequest(create, (short) 7));
+        var altered = RequestLog.body(new IncrementalAlterConfigsRequest(alter, (short) 1));
+
+        assertThat(created.toString()).contains(key).doesNotContain(SECRET);
+        assertThat(altered.toString()).contains(key).doesNotContain(SECRET);
     }
 
     static Stream<Arguments> requests() {
