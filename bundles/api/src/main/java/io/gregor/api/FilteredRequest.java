@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A request that passes through the filter chain. Owned by the request handler thread that calls the filter, and valid
- * only during that call.
+ * only during that call and its {@linkplain #suspend continuations}.
  *
  * <p>A filter's changes take effect when its call returns. If the call throws or exceeds
  * {@link FiltersApis#filter_limit_ms}, they are discarded.
@@ -103,7 +103,8 @@ public interface FilteredRequest extends Suspendable {
 
     /**
      * Refuses the request. The client receives the API's error response, with the error in every error field. If the
-     * client expects no response (acks=0), or the API key is a new one, the node closes the connection instead.
+     * client expects no response (acks=0), or the API key is a new one without {@link ServesApi#api_errors},
+     * the node closes the connection instead.
      *
      * @param error the error, such as {@code POLICY_VIOLATION}; not {@code NONE}
      * @param reason logged at DEBUG, and sent to the client if the response has a field for an error message

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A response that passes through the filter chain. Owned by the request handler thread that calls the filter, and valid
- * only during that call.
+ * only during that call and its {@linkplain #suspend continuations}.
  *
  * <p>A filter's changes take effect when its call returns. If the call throws or exceeds
  * {@link FiltersApis#filter_limit_ms}, they are discarded.

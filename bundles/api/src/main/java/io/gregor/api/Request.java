@@ -127,7 +127,7 @@ public interface Request {
 
     /**
      * Sends the API's error response for an exception. Closes the connection instead if the client expects no response
-     * (acks=0), or if the API key is a new one, whose error response the node does not know.
+     * (acks=0), or if the API key is a new one without {@link ServesApi#api_errors}.
      *
      * @param fault the reason; mapped by {@code Errors.forException}
      * @throws IllegalStateException if the request is already complete

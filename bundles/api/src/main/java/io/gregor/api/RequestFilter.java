@@ -7,10 +7,12 @@ import org.osgi.annotation.versioning.ConsumerType;
  * with the properties of {@link FiltersApis}.
  *
  * <p>A request passes the filters in descending order of {@code service.ranking}, and its response passes them in
- * reverse. The filter with the highest ranking is therefore closest to the client.
+ * reverse. The filter with the highest ranking is therefore closest to the client. All of them run before
+ * authorization; a {@link io.gregor.api.records.RecordFilter} runs after it.
  *
  * <p>Request handler threads call both methods, concurrently for different requests. A call may block within its
- * budget. A call that throws, is too slow or allocates too much is a fault, and too many faults disable the filter.
+ * budget, but should {@linkplain Suspendable#suspend suspend} instead.
+ * A call that throws, is too slow or allocates too much is a fault, and too many faults disable the filter.
  * {@link FiltersApis#filter_fails} declares what then happens to requests. The node contains these faults, but it is
  * not a sandbox: the filter runs in the node's process.
  */
