@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,7 +105,8 @@ class MistakesAreNamedIT {
     @Test
     void aControllerThatDoesNotVote() throws IOException {
         try (GregorProcess controller = join("controller", 5, clusterId).awaitControllerReady()) {
-            soon().untilAsserted(() -> assertThat(
+            // A controller answers before its shell has started.
+            soon().ignoreException(UncheckedIOException.class).untilAsserted(() -> assertThat(
                             controller.shell("node:status").output())
                     .containsPattern("(?m)node.id=5 is an observer and does not vote.* add-controller\nready$"));
 
