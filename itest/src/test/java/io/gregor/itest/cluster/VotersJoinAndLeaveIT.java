@@ -9,6 +9,7 @@ import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
 import io.gregor.testkit.RawClient;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +44,12 @@ class VotersJoinAndLeaveIT {
                 voters.add(2, controllers.get(2).awaitControllerReady().controllerPort());
                 awaitRegistrations(controllers.get(1), 2);
                 // A change returns when the node has read it, and with it the earlier registrations.
-                soon().until(() -> controllers
-                                .get(2)
-                                .shell("config:set max.connections=10000")
-                                .status()
-                        == 0);
+                soon().ignoreException(UncheckedIOException.class)
+                        .until(() -> controllers
+                                        .get(2)
+                                        .shell("config:set max.connections=10000")
+                                        .status()
+                                == 0);
 
                 for (int id : List.of(2, 1)) {
                     int port = GregorProcess.freePort();

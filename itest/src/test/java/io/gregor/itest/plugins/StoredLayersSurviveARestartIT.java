@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.api.security.ChannelLayers;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.plugins.extensions.RecordingLayers;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -49,7 +51,9 @@ class StoredLayersSurviveARestartIT {
             assertThat(RawClient.responds(latePort)).isFalse();
             assertServedThroughLayer("TOOLS", toolsPort);
             assertThat(RawClient.responds(latePort)).isFalse();
-            assertThat(node.shell("listener:list").output()).containsPattern("LATE .* waiting");
+            Waits.soon().ignoreException(UncheckedIOException.class).untilAsserted(() -> assertThat(
+                            node.shell("listener:list").output())
+                    .containsPattern("LATE .* waiting"));
             deployLayer("late");
             assertServedThroughLayer("LATE", latePort);
         }
