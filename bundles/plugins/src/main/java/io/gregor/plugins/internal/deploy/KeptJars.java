@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -29,9 +30,8 @@ final class KeptJars {
      * may be an operator's only copy, so it stays as {@code *.removed}.
      */
     void put(Path content, Path file) throws IOException {
-        Path part = directory.resolve("." + file.getFileName() + ".part");
+        Path part = directory.resolve("." + file.getFileName() + Uuid.randomUuid() + ".part");
         try {
-            Utils.delete(part.toFile());
             PluginFolder.copy(content, part);
             if (Files.exists(file) && (Files.isDirectory(file) || Files.isDirectory(part))) {
                 Files.move(file, PluginFolder.removedName(file));

@@ -56,4 +56,14 @@ class KeptJarsTest {
             return !kept.has(folder);
         });
     }
+
+    @Test
+    void aCopyThatAnOperatorIsStagingStays(@TempDir Path deploy) throws IOException {
+        Path staged = Files.writeString(deploy.resolve(".filter.jar.part"), "own");
+
+        new KeptJars(deploy, new HashMap<>())
+                .put(Files.writeString(deploy.resolve("tried"), "new"), deploy.resolve("filter.jar"));
+
+        assertThat(staged).hasContent("own");
+    }
 }
