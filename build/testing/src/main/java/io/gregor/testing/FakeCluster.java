@@ -59,6 +59,7 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private final Map<String, Map<String, String>> states = new HashMap<>();
     private final Map<String, Long> epochs = new HashMap<>();
+    private final Set<String> filteredOnRead = new HashSet<>();
     private final Set<Denial> denials = new HashSet<>();
     private final IdentityHashMap<RequestContext, Duration> throttles = new IdentityHashMap<>();
 
@@ -213,11 +214,26 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     public CompletableFuture<Void> follow(
             RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
         return follow(topic, start, records -> {
-            if (!isAllowed(caller, AclOperation.READ, ResourceType.TOPIC, topic)) {
-                throw new TopicAuthorizationException(Set.of(topic));
-            }
+            checkRead(caller, topic);
             listener.accept(records);
         });
+    }
+
+    @Override
+    public void checkRead(RequestContext caller, String topic) {
+        if (!isAllowed(caller, AclOperation.READ, ResourceType.TOPIC, topic)) {
+            throw new TopicAuthorizationException(Set.of(topic));
+        }
+    }
+
+    /** Has {@link #isFilteredOnRead} return true for a topic. */
+    public synchronized void filterReads(String topic) {
+        filteredOnRead.add(topic);
+    }
+
+    @Override
+    public synchronized boolean isFilteredOnRead(RequestContext caller, String topic) {
+        return filteredOnRead.contains(topic);
     }
 
     private List<TopicPartition> partitions(String name) {

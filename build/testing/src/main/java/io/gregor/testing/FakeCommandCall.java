@@ -2,10 +2,13 @@ package io.gregor.testing;
 
 import io.gregor.api.shell.CommandCall;
 import java.net.InetAddress;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.network.ClientInformation;
@@ -13,6 +16,7 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -23,6 +27,7 @@ public final class FakeCommandCall implements CommandCall {
     private final List<String> words;
     private final Set<List<?>> rights = new HashSet<>();
     private final List<String> progress = new CopyOnWriteArrayList<>();
+    private final Map<String, @Nullable String> changed = new TreeMap<>();
     private @Nullable KafkaPrincipal principal;
 
     private FakeCommandCall(List<String> words) {
@@ -92,5 +97,29 @@ public final class FakeCommandCall implements CommandCall {
     @Override
     public boolean isAllowed(AclOperation operation, ResourceType type, String name) {
         return principal == null || rights.contains(List.of(operation, type, name));
+    }
+
+    /** The settings that the command has changed; null for a deleted key. Nothing checks or applies them. */
+    public Map<String, @Nullable String> changed() {
+        return Collections.unmodifiableMap(changed);
+    }
+
+    @Override
+    public String changeTopic(String topic, Map<String, @Nullable String> values) {
+        return change(ResourceType.TOPIC, topic, values);
+    }
+
+    @Override
+    public String changeCluster(Map<String, @Nullable String> values) {
+        return change(ResourceType.CLUSTER, Resource.CLUSTER_NAME, values);
+    }
+
+    private String change(ResourceType type, String name, Map<String, @Nullable String> values) {
+        require(AclOperation.ALTER_CONFIGS, type, name);
+        if (has("--dry-run")) {
+            return name + " would be changed";
+        }
+        changed.putAll(values);
+        return name + " changed";
     }
 }

@@ -3,7 +3,9 @@ package io.gregor.testing;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.WrittenRecords;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A producer's batch for unit tests of record filters. It records what the filter does. Owned by the test's thread. */
 public final class FakeWrittenRecords extends FakeRecords<FakeWrittenRecords> implements WrittenRecords {
     private final Map<Integer, String> reasons = new TreeMap<>();
+    private final Set<Integer> dropped = new HashSet<>();
     private long producerId = -1;
     private short producerEpoch = -1;
     private int baseSequence = -1;
@@ -53,6 +56,14 @@ public final class FakeWrittenRecords extends FakeRecords<FakeWrittenRecords> im
     }
 
     @Override
+    public void drop(FilteredRecord record) {
+        if (isTransactional) {
+            throw new IllegalStateException("a transaction must stay whole");
+        }
+        dropped.add(indexOf(record));
+    }
+
+    @Override
     public long producerId() {
         return producerId;
     }
@@ -79,7 +90,7 @@ public final class FakeWrittenRecords extends FakeRecords<FakeWrittenRecords> im
 
     @Override
     boolean isLeftOut(int index) {
-        return reasons.containsKey(index);
+        return reasons.containsKey(index) || dropped.contains(index);
     }
 
     @Override

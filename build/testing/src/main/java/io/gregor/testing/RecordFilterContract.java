@@ -80,12 +80,7 @@ public abstract class RecordFilterContract {
 
         assertTrue(name.matches(NAME), "@FiltersRecords: filter_name=" + name + " must match " + NAME);
         FilterChecks.assertLimits(declared);
-        if (declared.all("filter.brief").contains("true")) {
-            for (FakeWrittenRecords sample : writes()) {
-                filter.filterWrite(sample);
-                assertFalse(sample.isSuspended(), "a filter with filter_brief=true must not suspend");
-            }
-        }
+
         if (filter instanceof TopicSettings settings) {
             Set<String> keys = settings.topicSettings().names();
             assertTrue(

@@ -121,11 +121,16 @@ final class CallerRules implements Clients, Guards {
                 return Optional.of(name);
             }
         }
-        return missing.stream().findFirst().or(() -> find(RequestFilter.class)
+        return missing.stream().findFirst().or(() -> requestFilter(caller, operation, topic));
+    }
+
+    @Override
+    public Optional<String> requestFilter(@Nullable RequestContext caller, AclOperation operation, String topic) {
+        return find(RequestFilter.class)
                 .filter(filter -> guards(filter, api(operation), topic) && (caller == null || judges(filter, caller)))
                 .map(filter -> String.valueOf(Objects.requireNonNullElse(
                         filter.getProperty("component.name"), filter.getProperty("service.id"))))
-                .findFirst());
+                .findFirst();
     }
 
     private static boolean sees(RecordFilter filter, AclOperation operation) {

@@ -2,12 +2,14 @@ package io.gregor.shell;
 
 import io.gregor.internal.cluster.ClusterView;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.JournalText;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.cluster.ClusterJournalText;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.shell.internal.topic.TopicChange;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
@@ -26,13 +28,15 @@ public final class ChangeCommands implements CommandSet {
     private static final Pattern OF_NODE = Pattern.compile("(\\d{1,18})@(\\d{1,9})");
 
     private final ChangeSubmitter changes;
+    private final TopicChanges topics;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClusterView cluster;
 
     /** Called by Declarative Services. */
     @Activate
-    public ChangeCommands(@Reference ChangeSubmitter changes) {
+    public ChangeCommands(@Reference ChangeSubmitter changes, @Reference TopicChanges topics) {
+        this.topics = topics;
         this.changes = changes;
     }
 
@@ -73,6 +77,14 @@ public final class ChangeCommands implements CommandSet {
                             + " on node " + ofNode.group(2));
         }
         long number = words.find(0).isPresent() ? words.positive(0) : LAST;
-        return changes.undo(session, number, words.has("--dry-run"));
+        boolean isDryRun = words.has("--dry-run");
+        return changes.journal().stream()
+                .filter(entry -> number == LAST
+                        ? JournalText.isInEffect(entry) && (entry.isOfSettings() || TopicChange.isIn(entry))
+                        : entry.number() == number)
+                .findFirst()
+                .filter(TopicChange::isIn)
+                .map(entry -> topics.undo(Caller.of(session), entry, isDryRun))
+                .orElseGet(() -> changes.undo(session, number, isDryRun));
     }
 }

@@ -1,5 +1,7 @@
 package io.gregor.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
@@ -24,8 +26,11 @@ import io.gregor.shell.internal.change.StepGroup;
 import io.gregor.shell.internal.change.StepPlan;
 import io.gregor.shell.internal.change.StepwiseChange;
 import io.gregor.shell.internal.output.Details;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -124,6 +129,23 @@ public final class ChangeSubmitter {
             }
         }
         return apply(session, edit, isDryRun);
+    }
+
+    /** Changes cluster defaults for a plugin's command. Its user must not have the node resolve a variable. */
+    String changeCluster(Caller caller, Map<String, @Nullable String> values, boolean isDryRun) {
+        if (caller.context().isPresent()
+                && values.values().stream().anyMatch(value -> value != null && value.contains("${"))) {
+            throw new IllegalArgumentException("only the node's own user may set a value with ${");
+        }
+        long number = new ChangeProgress(
+                        new PrintStream(OutputStream.nullOutputStream(), false, UTF_8), () -> "", PROGRESS)
+                .finish(
+                        live().change(new Proposal(
+                                caller.user(), caller.source(), LiveConfig.Scope.CLUSTER, values, isDryRun)),
+                        isDryRun);
+        return isDryRun
+                ? "dry run: it can be done, nothing was changed"
+                : "changed on all nodes; change:undo " + number + " takes it back";
     }
 
     /** Undoes a change; -1 means the last one. */

@@ -5,7 +5,9 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.shell.internal.topic.BrokerCalls;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -15,6 +17,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Connects a command to the brokers of the cluster for the time that it runs. Shared: any thread. */
 @Component(service = ClusterAccess.class)
 public final class ClusterAccess {
+    private static final long POLL_MS = 10;
+    private static final int POLLS = 500;
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable BrokerClients clients;
 
@@ -25,8 +30,7 @@ public final class ClusterAccess {
         BrokerClients brokers = clients;
         ServedMetadata served = metadata;
         if (brokers == null || served == null) {
-            throw new IllegalArgumentException(
-                    "brokers cannot be asked: this node has no broker that is ready, run the command on a broker");
+            throw noBroker();
         }
         return EngineThread.call(() -> {
             try (BrokerCalls calls = new BrokerCalls(
@@ -34,5 +38,25 @@ public final class ClusterAccess {
                 return work.apply(calls);
             }
         });
+    }
+
+    MetadataImage image() {
+        ServedMetadata served = metadata;
+        if (served == null) {
+            throw noBroker();
+        }
+        return served.image();
+    }
+
+    /** Gives the node some seconds to see a change, so that the next command does. */
+    void await(Predicate<MetadataImage> isSeen) {
+        for (int i = 0; i < POLLS && !isSeen.test(image()); i++) {
+            Time.SYSTEM.sleep(POLL_MS);
+        }
+    }
+
+    private static IllegalArgumentException noBroker() {
+        return new IllegalArgumentException(
+                "brokers cannot be asked: this node has no broker that is ready, run the command on a broker");
     }
 }

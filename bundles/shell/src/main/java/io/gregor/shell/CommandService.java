@@ -2,13 +2,13 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
+import io.gregor.internal.shell.PluginRoutes;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.CommandRunner;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -26,10 +26,10 @@ public final class CommandService implements Commands {
 
     @Override
     public Commands.Result run(
-            String user, String source, List<String> words, Predicate<String> seesGroup, Consumer<Proposal> check) {
+            String user, String source, List<String> words, PluginRoutes.Invoker rights, Consumer<Proposal> check) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = runner.runWords(words, new Caller(user, source, seesGroup, check), output, errors);
+        int status = runner.runWords(words, new Caller(user, source, rights, check), output, errors);
         return new Commands.Result(
                 status, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }

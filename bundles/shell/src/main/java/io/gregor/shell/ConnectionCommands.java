@@ -53,7 +53,8 @@ public final class ConnectionCommands implements CommandSet {
                 "IN=bytesIn",
                 "OUT=bytesOut",
                 "AGE=ageMs",
-                "IDLE=idleMs");
+                "IDLE=idleMs",
+                "CLIENT-ID");
         ByRole.sorted(transports).forEach((role, transport) -> {
             QuotaView view = ByRole.sorted(quotas).get(role);
             List<ThrottledRow> throttled = view == null ? List.of() : view.throttled();
@@ -76,7 +77,8 @@ public final class ConnectionCommands implements CommandSet {
                         row.bytesIn(),
                         row.bytesOut(),
                         Cell.duration(row.ageMs()),
-                        Cell.duration(row.idleMs()))
+                        Cell.duration(row.idleMs()),
+                        Cell.orNone(row.clientId()))
                 .with("clientSoftware", Cell.orNone(software[0]))
                 .with("clientVersion", software.length < 2 ? null : software[1])
                 .with("throttledMs", row.throttledMs());

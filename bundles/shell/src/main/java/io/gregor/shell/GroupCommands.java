@@ -1,21 +1,43 @@
 package io.gregor.shell;
 
+import io.gregor.api.cluster.ClusterAdmin;
+import io.gregor.internal.change.Journal;
+import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.ChangeProgress;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.Preview;
+import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.BrokerCalls;
+import io.gregor.shell.internal.topic.GroupAdmin;
 import io.gregor.shell.internal.topic.Groups;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about the groups of the whole cluster. Immutable. */
+/** Commands about the groups of the whole cluster. Shared: any thread. */
 @Component
 public final class GroupCommands implements CommandSet {
     private final ClusterAccess cluster;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ClusterAdmin admin;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Journal journal;
 
     /** Called by Declarative Services. */
     @Activate
@@ -41,7 +63,67 @@ public final class GroupCommands implements CommandSet {
                         table -> cluster.with(calls -> groups(calls, session).lag(table)));
     }
 
+    @Command(name = "group:offsets", example = "group:offsets billing")
+    @Descriptor("as group:lag, but asks only for one group")
+    @Arguments("GROUP: its id in group:list")
+    public Table offsets(CommandSession session, ParsedArguments words) {
+        Caller.of(session).require(AclOperation.DESCRIBE, ResourceType.GROUP, words.word(0));
+        return cluster.with(calls -> new Groups(calls, words.word(0)::equals).lag(Groups.lagTable()));
+    }
+
+    @Command(name = "group:members", example = "group:members billing")
+    @Descriptor("the members of a consumer group, with their partitions")
+    @Arguments("GROUP: its id in group:list")
+    public Table members(CommandSession session, ParsedArguments words) {
+        return group(session, words).members();
+    }
+
+    @Command(name = "group:reset", example = "group:reset billing earliest --topic orders --dry-run")
+    @Descriptor("moves the offsets of a consumer group without members; the journal keeps the previous ones")
+    @Arguments({
+        "GROUP: its id in group:list",
+        "TO: earliest, latest, an offset, or a time such as 2026-05-01T12:00Z",
+        "[--topic TOPIC]: all partitions of this topic; default: those with a committed offset",
+        "[--partition N]: only this partition",
+        "[--dry-run]: shows the new offsets without committing them"
+    })
+    public Details reset(CommandSession session, ParsedArguments words) {
+        GroupAdmin group = group(session, words);
+        Journal present = LateServices.require(journal, "the journal is not open yet");
+        List<GroupAdmin.Move> moves = group.plan(
+                words.word(1),
+                words.value("--topic"),
+                words.number("--partition", 0, Integer.MAX_VALUE),
+                cluster.image());
+        Table table = new Table("PARTITION=key", "BEFORE", "AFTER", "LAG").alignRight("BEFORE", "AFTER", "LAG");
+        Map<String, String> before = new TreeMap<>();
+        Map<String, String> after = new TreeMap<>();
+        for (GroupAdmin.Move move : moves) {
+            table.add(move.partition().toString(), move.before(), move.after(), move.end() - move.after());
+            String subject = "group/" + group.group() + "/" + move.partition();
+            before.put(subject, Objects.toString(move.before(), "(none)"));
+            after.put(subject, Long.toString(move.after()));
+        }
+        boolean isDryRun = words.has("--dry-run");
+        if (!isDryRun) {
+            group.commit(moves);
+            present.add(
+                    group.caller().user(), group.caller().source(), before, after, Journal.State.APPLIED, "applied");
+        }
+        return ChangeProgress.result(
+                Preview.of("", table),
+                null,
+                isDryRun,
+                "the offsets of partitions=" + moves.size() + (isDryRun ? " would be reset" : " are reset"));
+    }
+
+    private GroupAdmin group(CommandSession session, ParsedArguments words) {
+        cluster.image(); // refuses a node without a broker
+        return new GroupAdmin(
+                LateServices.require(admin, "groups cannot be asked yet").admin(), Caller.of(session), words.word(0));
+    }
+
     private static Groups groups(BrokerCalls calls, CommandSession session) {
-        return new Groups(calls, Caller.of(session).seesGroup());
+        return new Groups(calls, id -> Caller.of(session).may(AclOperation.DESCRIBE, ResourceType.GROUP, id));
     }
 }

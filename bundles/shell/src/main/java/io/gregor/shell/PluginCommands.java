@@ -5,7 +5,10 @@ import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Caller;
@@ -16,6 +19,7 @@ import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.TrialTerms;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.shell.internal.plugin.ShippedPlugin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +41,18 @@ public final class PluginCommands implements CommandSet {
     private static final String CONTROLLERS = "[--controllers]: includes the nodes that are only controllers";
     private static final Duration PROGRESS = Duration.ofMillis(500);
 
+    private static final String SHIPPED = "SHIPPED: its name in plugin:list --available";
+    private static final String ON_ALL = "[--cluster]: on all brokers, also on those that join or come back later";
+    private static final int NAMED_TOPICS = 5;
+
+    /** Such a plugin does nothing until it has rules, so only a fault of its own ends its trial. */
+    private static final Plugins.Terms AT_ONCE = new Plugins.Terms(100, Duration.ZERO, 100, 1_000);
+
     private final RolloutCommands rollouts;
+    private final ClusterAccess cluster;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Updates updates;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Plugins plugins;
@@ -47,14 +62,110 @@ public final class PluginCommands implements CommandSet {
 
     /** Called by Declarative Services. */
     @Activate
-    public PluginCommands(@Reference RolloutCommands rollouts) {
+    public PluginCommands(@Reference RolloutCommands rollouts, @Reference ClusterAccess cluster) {
+        this.cluster = cluster;
         this.rollouts = rollouts;
     }
 
     @Command(name = "plugin:list", example = "plugin:list state=broken")
     @Descriptor("plugins with version, state, requests, errors, time, memory; the reason if one is unusable")
-    public Table list(List<String> filters) {
-        return text().list(filters);
+    @Arguments({Table.FILTERS, "[--available]: the plugins that come with Gregor instead, and what each does"})
+    public Table list(ParsedArguments words) {
+        if (!words.has("--available")) {
+            return text().list(words.from(0));
+        }
+        Table table = new Table("NAME", "STATE", "ABOUT");
+        shipped().forEach(one -> table.add(one.name(), one.state(present().list()), one.about()));
+        return table.matching(words.from(0));
+    }
+
+    @Command(name = "plugin:enable", example = "plugin:enable contracts --cluster")
+    @Descriptor("switches on a plugin that comes with Gregor, or brings it to the version of the running release")
+    @Arguments({SHIPPED, ON_ALL, RolloutCommands.SKIP, "[--dry-run]: changes nothing"})
+    public Details enable(CommandSession session, ParsedArguments words) {
+        ShippedPlugin plugin = shipped(words);
+        if (words.has("--cluster")) {
+            return rollOut(session, Map.of(RolloutKind.PLUGIN, plugin.jar().toString()), words);
+        }
+        if (words.has("--dry-run")) {
+            return Details.message("plugin=" + plugin.name() + " would be enabled");
+        }
+        if (!plugin.state(present().list()).equals("on")) {
+            done(session, plugin.jar().toString(), present().trial(plugin.jar(), AT_ONCE, caller(session)));
+            done(session, plugin.symbolicName(), present().keep(plugin.symbolicName(), caller(session)));
+        }
+        return Details.message("plugin=" + plugin.name() + " is enabled on this node; help lists its commands");
+    }
+
+    @Command(name = "plugin:disable", example = "plugin:disable contracts --cluster")
+    @Descriptor("switches off a plugin that comes with Gregor; its rules stay stored")
+    @Arguments({
+        SHIPPED,
+        ON_ALL,
+        RolloutCommands.SKIP,
+        "[--force]: even if topics need it, which are then not served",
+        "[--dry-run]: changes nothing"
+    })
+    public Details disable(CommandSession session, ParsedArguments words) {
+        ShippedPlugin plugin = shipped(words);
+        if (!words.has("--force")) {
+            requireUnused(plugin);
+        }
+        if (words.has("--cluster")) {
+            return rollOut(session, Map.of(RolloutKind.REMOVAL, plugin.symbolicName()), words);
+        }
+        if (words.has("--dry-run")) {
+            return Details.message("plugin=" + plugin.name() + " would be disabled");
+        }
+        if (!plugin.state(present().list()).equals("off")) {
+            done(session, plugin.symbolicName(), present().remove(plugin.symbolicName(), caller(session)));
+        }
+        return Details.message("plugin=" + plugin.name() + " is disabled on this node");
+    }
+
+    private void requireUnused(ShippedPlugin plugin) {
+        List<String> guarded = plugin.guardedTopics(cluster.image());
+        if (!guarded.isEmpty()) {
+            throw new IllegalArgumentException("topics=" + guarded.size() + " would not be served without plugin="
+                    + plugin.name() + ", such as "
+                    + String.join(", ", guarded.subList(0, Math.min(NAMED_TOPICS, guarded.size())))
+                    + "; topic:unset their keys filter.* first, or run plugin:disable " + plugin.name() + " --force");
+        }
+    }
+
+    private Details rollOut(CommandSession session, Map<String, String> change, ParsedArguments words) {
+        RolloutTerms typed = TrialTerms.ofRollout(words, caller(session), false);
+        return rollouts.run(
+                session,
+                RolloutKind.PLUGIN,
+                change,
+                new RolloutTerms(
+                        typed.who(),
+                        1,
+                        AT_ONCE.errorPercent(),
+                        AT_ONCE.latencyFactor(),
+                        typed.skipped(),
+                        false,
+                        true,
+                        typed.isDryRun()));
+    }
+
+    private List<ShippedPlugin> shipped() {
+        return ShippedPlugin.in(LateServices.require(updates, "the distribution is not known yet")
+                .status()
+                .running()
+                .directory());
+    }
+
+    private ShippedPlugin shipped(ParsedArguments words) {
+        cluster.image(); // refuses a node without a broker
+        List<ShippedPlugin> all = shipped();
+        return all.stream()
+                .filter(one -> one.name().equals(words.word(0)))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("plugin=" + Printable.of(words.word(0)) + " must be one of "
+                                + all.stream().map(ShippedPlugin::name).toList() + "; plugin:try takes other jars"));
     }
 
     @Command(name = "plugin:show", example = "plugin:show com.example.masking")
@@ -97,6 +208,11 @@ public final class PluginCommands implements CommandSet {
     })
     public Details remove(CommandSession session, ParsedArguments words) {
         String name = words.word(0);
+        if (cluster.metadata != null && updates != null && text().named(name).size() == 1) {
+            shipped().stream()
+                    .filter(one -> one.symbolicName().equals(name) || one.jar().endsWith(name))
+                    .forEach(this::requireUnused);
+        }
         if (words.has("--cluster")) {
             return rollouts.run(
                     session, RolloutKind.PLUGIN, Map.of(RolloutKind.REMOVAL, name), words, words.has("--controllers"));

@@ -70,7 +70,14 @@ public final class RolloutCommands implements CommandSet {
             Map<String, String> arguments,
             ParsedArguments words,
             boolean hasControllers) {
-        RolloutTerms terms = TrialTerms.ofRollout(words, Caller.of(session).user(), hasControllers);
+        return run(
+                session,
+                kind,
+                arguments,
+                TrialTerms.ofRollout(words, Caller.of(session).user(), hasControllers));
+    }
+
+    Details run(CommandSession session, String kind, Map<String, String> arguments, RolloutTerms terms) {
         return follow(
                 session,
                 lines -> present().start(kind, arguments, terms, lines),

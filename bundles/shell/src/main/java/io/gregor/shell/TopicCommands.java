@@ -1,23 +1,34 @@
 package io.gregor.shell;
 
+import io.gregor.api.records.RecordDecoder;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shell.internal.Arguments;
+import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.RecordReader;
 import io.gregor.shell.internal.topic.RecordWriter;
+import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.Topics;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Commands about the topics of the whole cluster, and to try one out. Immutable. */
 @Component
@@ -26,11 +37,20 @@ public final class TopicCommands implements CommandSet {
     private static final int MOST_RECORDS = 200;
 
     private final ClusterAccess cluster;
+    private final TopicChanges changes;
     private final int nodeId;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile io.gregor.api.cluster.@Nullable Topics readers;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<RecordDecoder> decoders = List.of();
 
     /** Called by Declarative Services. */
     @Activate
-    public TopicCommands(@Reference ClusterAccess cluster, @Reference NodeConfig node) {
+    public TopicCommands(
+            @Reference ClusterAccess cluster, @Reference TopicChanges changes, @Reference NodeConfig node) {
+        this.changes = changes;
         this.cluster = cluster;
         this.nodeId = node.nodeId();
     }
@@ -56,13 +76,24 @@ public final class TopicCommands implements CommandSet {
                 words.number("--partitions", 1, Integer.MAX_VALUE).orElse(-1),
                 words.number("--replication-factor", 1, Short.MAX_VALUE).orElse(-1),
                 words.pairs(words.values("--set")));
-        return cluster.with(calls -> new Topics(calls).create(nodeId, wanted, words.has("--dry-run")));
+        Details created = cluster.with(calls -> new Topics(calls).create(nodeId, wanted, words.has("--dry-run")));
+        cluster.await(image -> words.has("--dry-run") || image.topics().getTopic(wanted.name()) != null);
+        return created;
+    }
+
+    @Command(name = "topic:partitions", example = "topic:partitions orders")
+    @Descriptor("a topic's partitions: leader, replicas, those in sync, first and end offset")
+    @Arguments("TOPIC: a topic that exists")
+    public Table partitions(CommandSession session, ParsedArguments words) {
+        Caller.of(session).require(AclOperation.DESCRIBE, ResourceType.TOPIC, words.word(0));
+        return cluster.with(calls -> new Topics(calls).describe(words.word(0)));
     }
 
     @Command(name = "topic:settings", example = "topic:settings orders from=topic")
     @Descriptor("a topic's keys, Kafka's and the plugins', with value, type and help")
     @Arguments({"TOPIC: a topic that exists", Table.FILTERS})
-    public Table settings(ParsedArguments words) {
+    public Table settings(CommandSession session, ParsedArguments words) {
+        Caller.of(session).require(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, words.word(0));
         return cluster.with(calls -> new TopicConfigs(calls, nodeId).show(words.word(0)))
                 .matching(words.from(1));
     }
@@ -74,10 +105,11 @@ public final class TopicCommands implements CommandSet {
         "KEY=VALUE...: a setting of Kafka or a plugin; gregor.force=true allows a key filter.* beside Kafka's brokers",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details set(ParsedArguments words) {
-        Map<String, String> values = words.pairs(words.from(1));
-        return cluster.with(
-                calls -> new TopicConfigs(calls, nodeId).set(words.word(0), values, words.has("--dry-run")));
+    public Details set(CommandSession session, ParsedArguments words) {
+        return changes.apply(
+                Caller.of(session),
+                new TopicChange(words.word(0), new TreeMap<>(words.pairs(words.from(1)))),
+                words.has("--dry-run"));
     }
 
     @Command(name = "topic:unset", example = "topic:unset orders retention.ms")
@@ -87,9 +119,13 @@ public final class TopicCommands implements CommandSet {
         "KEY...: keys that are set on it",
         "[--dry-run]: validates the change without applying it"
     })
-    public Details unset(ParsedArguments words) {
-        return cluster.with(
-                calls -> new TopicConfigs(calls, nodeId).unset(words.word(0), words.from(1), words.has("--dry-run")));
+    public Details unset(CommandSession session, ParsedArguments words) {
+        Caller caller = Caller.of(session);
+        caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, words.word(0));
+        return changes.apply(
+                caller,
+                cluster.with(calls -> new TopicConfigs(calls, nodeId).unsetting(words.word(0), words.from(1))),
+                words.has("--dry-run"));
     }
 
     @Command(name = "topic:write", example = "topic:write orders hello --key customer-7")
@@ -116,10 +152,24 @@ public final class TopicCommands implements CommandSet {
         "[--partition N]: only this partition",
         "[--from OFFSET]: the first records from this offset on; 0 is the beginning"
     })
-    public Table read(ParsedArguments words) {
+    public Table read(CommandSession session, ParsedArguments words) {
+        RequestContext reader = reader(Caller.of(session), words.word(0));
         int count = words.number("--count", 1, MOST_RECORDS).orElse(DEFAULT_RECORDS);
         OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
         OptionalLong from = words.longNumber("--from", 0, Long.MAX_VALUE);
-        return cluster.with(calls -> new RecordReader(calls, count).read(words.word(0), partition, from));
+        return cluster.with(
+                calls -> new RecordReader(calls, count).of(reader, decoders).read(words.word(0), partition, from));
+    }
+
+    /** Null for the node's own user, who reads as the broker. */
+    private @Nullable RequestContext reader(Caller caller, String topic) {
+        caller.require(AclOperation.READ, ResourceType.TOPIC, topic);
+        try {
+            caller.context().ifPresent(user -> LateServices.require(readers, "topics cannot be read yet")
+                    .checkRead(user, topic));
+        } catch (ApiException guarded) {
+            throw new IllegalArgumentException(guarded.getMessage(), guarded);
+        }
+        return caller.context().orElse(null);
     }
 }

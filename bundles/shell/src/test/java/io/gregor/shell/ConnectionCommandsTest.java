@@ -40,16 +40,16 @@ class ConnectionCommandsTest {
 
         assertThat(commands.list(List.of()).text().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "broker L 0 b-1 kcat User:ANONYMOUS muted Fetch 10 20 3m05s 2s",
-                        "broker L 0 b-2 new User:ANONYMOUS muted api=10001 10 20 3m05s 2s",
-                        "controller L 0 c-1 gregor User:ANONYMOUS muted - 10 20 3m05s 2s");
+                        "broker L 0 b-1 kcat User:ANONYMOUS muted Fetch 10 20 3m05s 2s app",
+                        "broker L 0 b-2 new User:ANONYMOUS muted api=10001 10 20 3m05s 2s app",
+                        "controller L 0 c-1 gregor User:ANONYMOUS muted - 10 20 3m05s 2s app");
         assertThat(commands.list(List.of("client=kcat")).text()).contains("b-1").doesNotContain("b-2", "c-1");
     }
 
     @Test
     void namesTheQuotaThatThrottlesAConnection() {
         TransportView.ConnectionRow slow = new TransportView.ConnectionRow(
-                "b-1", "L", 0, "kcat 1.7", "User:alice", "muted and throttled", 900, 0, 1, 1, 1, 1);
+                "b-1", "L", 0, "kcat 1.7", "User:alice", "muted and throttled", 900, 0, 1, 1, 1, 1, "");
         commands.transports = List.of(Map.entry(Map.of("role", "broker"), new Shown(List.of(slow))));
         QuotaView view = () -> List.of(
                 new ThrottledRow(ClientQuotaType.REQUEST, "bob", "app", 900),
@@ -65,6 +65,6 @@ class ConnectionCommandsTest {
 
     private static TransportView.ConnectionRow row(String id, String client, int lastApiKey) {
         return new TransportView.ConnectionRow(
-                id, "L", 0, client, "User:ANONYMOUS", "muted", 0, lastApiKey, 10, 20, 185_000, 2_000);
+                id, "L", 0, client, "User:ANONYMOUS", "muted", 0, lastApiKey, 10, 20, 185_000, 2_000, "app");
     }
 }

@@ -13,11 +13,10 @@ import org.osgi.annotation.versioning.ProviderType;
 /**
  * Appends to topics and follows them, whichever broker leads them. Shared: any thread.
  *
- * <p>The leader's filters see these requests with the broker's principal and {@link #CLIENT_ID}. They cannot judge a
- * <em>caller</em>, so the methods that take one fail with a PolicyViolationException if a filter guards the topic in that
- * direction. That is a record filter that the topic's settings name, a record filter of this node that names the topic,
- * or a request filter of this node that fails closed and would see the caller's Produce or Fetch. The caller's quotas
- * are not charged.
+ * <p>The leader's filters see these requests with the broker's principal and {@link #CLIENT_ID}. Only the record filters
+ * of a topic that is followed see the <em>caller</em> instead. So the methods that take one fail with a
+ * PolicyViolationException if another filter guards the topic: a record filter on write, or a request filter of this node
+ * that fails closed and would see the caller's Produce or Fetch. The caller's quotas are not charged.
  */
 @ProviderType
 public interface Topics {
@@ -73,6 +72,24 @@ public interface Topics {
      */
     CompletableFuture<Void> follow(
             RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener);
+
+    /**
+     * Checks that a client may read a topic, as {@code follow} does. The calling thread asks the authorizer.
+     *
+     * @param caller the client
+     * @param topic the topic's name
+     * @throws org.apache.kafka.common.errors.ApiException with which {@code follow} would fail
+     */
+    void checkRead(RequestContext caller, String topic);
+
+    /**
+     * Whether a filter may keep something of a topic from a client. A plugin must then not show it copies of the records.
+     *
+     * @param caller the client
+     * @param topic the topic's name
+     * @return true also if the topic needs a filter that this node lacks
+     */
+    boolean isFilteredOnRead(RequestContext caller, String topic);
 
     /**
      * Where following begins. Immutable.

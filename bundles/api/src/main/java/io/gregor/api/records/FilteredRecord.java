@@ -110,4 +110,14 @@ public interface FilteredRecord {
      * @param key the headers' key
      */
     void removeHeaders(String key);
+
+    /**
+     * Replaces all headers.
+     *
+     * @param headers may include some of the record's own; do not modify their values afterwards
+     */
+    default void replaceHeaders(List<Header> headers) {
+        List.copyOf(headers()).forEach(header -> removeHeaders(header.key()));
+        headers.forEach(header -> addHeader(header.key(), header.value()));
+    }
 }

@@ -41,9 +41,12 @@ public @interface FiltersRecords {
     String filter_fails() default "closed";
 
     /**
-     * A promise that {@link RecordFilter#filterWrite} only computes, for about as long as the append takes. It never
-     * blocks, and the filter never suspends. A network thread may then call it on the bytes as they were received,
-     * which saves a copy and a change of threads. That thread's other connections wait meanwhile.
+     * A promise that {@link RecordFilter#filterWrite} never blocks, and computes for about as long as the append takes.
+     * A network thread may then call it on the bytes as they were received, which saves a copy and a change of threads.
+     * That thread's other connections wait meanwhile.
+     *
+     * <p>The filter may suspend, and keep its records meanwhile. It must ask them again for keys, values and headers
+     * afterwards, because the thread reuses those bytes for other clients as soon as the call returns.
      *
      * @return true if the filter keeps this promise
      */

@@ -17,6 +17,16 @@ public interface WrittenRecords extends FilteredRecords {
     void refuse(FilteredRecord record, String reason);
 
     /**
+     * Leaves a record out of the log, and stores the others. The producer gets no error, and an offset that stays a gap,
+     * as after compaction. To keep the record elsewhere, suspend until it is stored there.
+     *
+     * @param record one of these records
+     * @throws IllegalArgumentException if the record is not one of these
+     * @throws IllegalStateException if the batch {@linkplain #isTransactional is transactional}; refuse it instead
+     */
+    void drop(FilteredRecord record);
+
+    /**
      * The id of an idempotent or transactional producer. With the epoch and {@link FilteredRecord#sequence}, it
      * identifies a record across retries.
      *

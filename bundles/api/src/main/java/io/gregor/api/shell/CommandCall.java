@@ -3,11 +3,13 @@ package io.gregor.api.shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** One run of a {@link ShellCommand}: its arguments and its caller. Any thread may use it until the method returns. */
@@ -76,4 +78,27 @@ public interface CommandCall {
      * end. A route drops it. May block while the shell's client does not read.
      */
     void progress(String line);
+
+    /**
+     * Changes settings of a topic as {@code topic:set} does: all or none, with an entry in the journal that {@code
+     * change:undo} takes back. With {@code --dry-run}, it only checks. Each running broker must accept the values, unless
+     * they include {@code gregor.force=true}. Blocks until this node has them.
+     *
+     * @param topic a topic that exists
+     * @param values null deletes a key
+     * @return a line for the user, with the number of the change
+     * @throws AuthorizationException unless the caller has ALTER_CONFIGS on the topic
+     * @throws IllegalArgumentException if the change is refused
+     */
+    String changeTopic(String topic, Map<String, @Nullable String> values);
+
+    /**
+     * Like {@link #changeTopic}, for the settings of all nodes, as {@code config:set --cluster} changes them.
+     *
+     * @param values the plugin's own keys; null deletes one
+     * @return a line for the user, with the number of the change
+     * @throws AuthorizationException unless the caller has ALTER_CONFIGS on the cluster
+     * @throws IllegalArgumentException if the change is refused
+     */
+    String changeCluster(Map<String, @Nullable String> values);
 }

@@ -39,6 +39,7 @@ public final class RequestIntake implements FrameIntake {
 
     private static final short NEW_API_HEADER_VERSION = 2;
 
+    private static final int SHOWN_ID_CHARS = 255;
     private static final int MAX_INLINE_BYTES = 2 << 20;
 
     /** A request that its handler declines is parsed twice. Counting it as this slow spares the next ones that cost. */
@@ -176,6 +177,8 @@ public final class RequestIntake implements FrameIntake {
                     new ClientInformation(reported.clientSoftwareName(), reported.clientSoftwareVersion()));
         }
         connection.lastApi(api.key());
+        String clientId = request.context().clientId();
+        connection.clientId(clientId.substring(0, Math.min(clientId.length(), SHOWN_ID_CHARS)));
         connection.inFlight(source);
     }
 

@@ -16,6 +16,7 @@ import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.SessionFetch;
+import io.gregor.shared.fetch.FetchForUser;
 import io.gregor.shared.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -134,7 +135,8 @@ public final class FetchHandler implements InlineHandler {
         Consumer<List<FetchPartitionData>> done = respond;
         int limitBytes = maxBytes;
         if (!isOfReplica(fetch, request.context())) {
-            FilteredFetch filtered = new FilteredFetch(request, metadata, requested, builder);
+            FilteredFetch filtered =
+                    new FilteredFetch(request, reader(fetch, request.context()), metadata, requested, builder);
             limitBytes = Math.min(limitBytes, filtered.maxBytes());
             done = read -> filtered.filter(read, respond);
         }
@@ -143,6 +145,15 @@ public final class FetchHandler implements InlineHandler {
             return null;
         }
         return replicas.fetch(params(fetch, request.context(), limitBytes), requested, done);
+    }
+
+    private @Nullable RequestContext reader(FetchRequest fetch, RequestContext sender) {
+        RequestContext reader = FetchForUser.in(fetch, sender);
+        return reader != null
+                        && authorization.isAllowed(
+                                sender, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME)
+                ? reader
+                : null;
     }
 
     /** A replica that heals its log asks with the debugging id, which any client could send. It needs the stored bytes. */

@@ -1,6 +1,7 @@
 package io.gregor.internal.change;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Records changes of plugins and certificates beside the changes of settings; {@link LiveConfig#journal} returns both.
@@ -37,6 +38,17 @@ public interface Journal {
             Map<String, String> after,
             State state,
             String result);
+
+    /**
+     * Records an applied change of the cluster that its author can take back, and yields its number, if it has one.
+     *
+     * @param undoes the number of the change that this one takes back, or -1
+     */
+    default CompletableFuture<Long> addUndoable(
+            String who, String source, Map<String, String> before, Map<String, String> after, long undoes) {
+        add(who, source, before, after, State.APPLIED, "applied");
+        return CompletableFuture.completedFuture(-1L);
+    }
 
     /** Whether the last applied change of this subject left it with this value. */
     boolean isLast(String subject, String value);

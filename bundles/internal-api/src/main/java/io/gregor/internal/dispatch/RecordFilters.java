@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +30,30 @@ public interface RecordFilters {
             TopicPartition partition,
             Records records,
             List<AbortedTransaction> aborted,
-            @Nullable RecordValidationException refusal) {}
+            @Nullable RecordValidationException refusal,
+            boolean hasGaps) {
+        /** Records of which no written one was dropped. */
+        public Batches(
+                TopicPartition partition,
+                Records records,
+                List<AbortedTransaction> aborted,
+                @Nullable RecordValidationException refusal) {
+            this(partition, records, aborted, refusal, false);
+        }
+    }
+
+    /** The filters as they judge the user for whom a broker fetches. */
+    default RecordFilters readBy(RequestContext reader) {
+        return this;
+    }
 
     /** Whether the records of a topic in the image must pass {@link #filter}. */
     boolean covers(String topic);
+
+    /** Whether fetched records must pass {@link #filter} anyway, because they begin with a batch that a filter has emptied. */
+    default boolean needsBridge(String topic, Records fetched) {
+        return false;
+    }
 
     /** Whether a processor may run the topic's filters. */
     boolean areBrief(String topic);

@@ -53,7 +53,23 @@ public interface Replicas {
             MemoryRecords records,
             VerificationGuard guard,
             short transactionVersion,
-            @Nullable RecordValidationException refusal) {
+            @Nullable RecordValidationException refusal,
+            boolean hasGaps) {
+        /** Records of which no filter has dropped one. */
+        public PartitionRecords(
+                TopicIdPartition partition,
+                MemoryRecords records,
+                VerificationGuard guard,
+                short transactionVersion,
+                @Nullable RecordValidationException refusal) {
+            this(partition, records, guard, transactionVersion, refusal, false);
+        }
+
+        /** The same records, of which a filter has dropped some. */
+        public PartitionRecords withGaps() {
+            return new PartitionRecords(partition, records, guard, transactionVersion, refusal, true);
+        }
+
         /** Records that need no transaction verification. */
         public PartitionRecords(TopicIdPartition partition, MemoryRecords records) {
             this(partition, records, VerificationGuard.SENTINEL, (short) 0, null);
@@ -61,7 +77,7 @@ public interface Replicas {
 
         /** The same records with the guard of their verified transaction. */
         public PartitionRecords guardedBy(VerificationGuard verified) {
-            return new PartitionRecords(partition, records, verified, transactionVersion, refusal);
+            return new PartitionRecords(partition, records, verified, transactionVersion, refusal, hasGaps);
         }
 
         /** What the record filters have made of these records. */

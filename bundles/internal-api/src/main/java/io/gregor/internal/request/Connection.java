@@ -47,6 +47,9 @@ public interface Connection {
     /** Records the latest API key, for listings of connections. Processor thread. */
     void lastApi(short apiKey);
 
+    /** Notes the client id of the last request. Processor thread. */
+    default void clientId(String id) {}
+
     /**
      * Stores the request in flight, so that it can be completed early when the connection drains. Dispatch sets it when
      * it queues a request, and clears it when the processor takes the response. Processor thread.

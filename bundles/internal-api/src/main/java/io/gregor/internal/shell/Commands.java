@@ -3,7 +3,6 @@ package io.gregor.internal.shell;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Runs shell commands for another bundle, which has checked the user's rights. Shared: any thread. */
 public interface Commands {
@@ -23,9 +22,9 @@ public interface Commands {
      * @param user who the journal names as the author of a change
      * @param source what the journal names as its source, such as {@code console}
      * @param words the command's name and arguments, which are never interpreted as Gogo syntax
-     * @param seesGroup whether the user may describe a group; the commands ask for nothing about the others
+     * @param rights what the user may do to topics and groups
      * @param check receives each change of settings before the node prepares it, also that of an undo; it refuses one
      *     with an {@link IllegalArgumentException}
      */
-    Result run(String user, String source, List<String> words, Predicate<String> seesGroup, Consumer<Proposal> check);
+    Result run(String user, String source, List<String> words, PluginRoutes.Invoker rights, Consumer<Proposal> check);
 }

@@ -35,7 +35,8 @@ public interface TransportView {
             long bytesIn,
             long bytesOut,
             long ageMs,
-            long idleMs) {}
+            long idleMs,
+            String clientId) {}
 
     /** What a processor has done since it started. {@code queued} is the length of its response queue now. */
     record ProcessorTotals(

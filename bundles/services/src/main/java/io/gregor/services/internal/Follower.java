@@ -2,6 +2,7 @@ package io.gregor.services.internal;
 
 import io.gregor.api.cluster.Topics;
 import io.gregor.internal.resident.services.Following;
+import io.gregor.shared.fetch.FetchForUser;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -195,9 +196,11 @@ final class Follower {
                         FETCH_BYTES,
                         Optional.of(one.leaderEpoch()))));
         int waitMs = asked.stream().allMatch(one -> announced.contains(one.partition())) ? WAIT_MS : 0;
-        return FetchRequest.Builder.forConsumer(ApiKeys.FETCH.latestVersion(false), waitMs, 1, wanted)
-                .isolationLevel(IsolationLevel.READ_COMMITTED)
-                .setMaxBytes(FETCH_BYTES);
+        return FetchForUser.of(
+                following.caller(),
+                FetchRequest.Builder.forConsumer(ApiKeys.FETCH.latestVersion(false), waitMs, 1, wanted)
+                        .isolationLevel(IsolationLevel.READ_COMMITTED)
+                        .setMaxBytes(FETCH_BYTES));
     }
 
     private void take(List<Asked> asked, @Nullable AbstractResponse response, @Nullable Throwable fault) {

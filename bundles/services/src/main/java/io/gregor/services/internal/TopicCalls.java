@@ -129,9 +129,19 @@ final class TopicCalls implements Topics {
     private void check(Following following) {
         RequestContext caller = following.caller();
         if (caller != null) {
-            guards.authorize(caller, AclOperation.READ, following.topic());
-            guards.requireUnfiltered(caller, AclOperation.READ, following.topic());
+            checkRead(caller, following.topic());
         }
+    }
+
+    @Override
+    public void checkRead(RequestContext caller, String topic) {
+        guards.authorize(caller, AclOperation.READ, topic);
+        guards.requireUnfiltered(caller, AclOperation.READ, topic);
+    }
+
+    @Override
+    public boolean isFilteredOnRead(RequestContext caller, String topic) {
+        return guards.filter(caller, AclOperation.READ, topic).isPresent();
     }
 
     /** Returns whether there is more to do. A version that is not the current one only waits for its requests. */

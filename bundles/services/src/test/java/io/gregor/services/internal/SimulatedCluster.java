@@ -164,6 +164,11 @@ final class SimulatedCluster {
         public Optional<String> filter(RequestContext caller, AclOperation operation, String topic) {
             return Optional.of("mask").filter(name -> filtered.contains(topic));
         }
+
+        @Override
+        public Optional<String> requestFilter(RequestContext caller, AclOperation operation, String topic) {
+            return filter(caller, operation, topic);
+        }
     }
 
     Member join(int id) {

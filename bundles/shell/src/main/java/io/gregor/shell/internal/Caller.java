@@ -1,12 +1,18 @@
 package io.gregor.shell.internal;
 
 import io.gregor.internal.change.LiveConfig.Proposal;
+import io.gregor.internal.shell.PluginRoutes;
+import io.gregor.shared.text.Printable;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import jdk.net.ExtendedSocketOptions;
 import org.apache.felix.service.command.CommandSession;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,16 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user the operating system's user name, or the principal that another bundle has checked
  * @param source how the command has reached the node, for the journal
- * @param seesGroup whether the user may describe a group
+ * @param rights null for a user who may do everything
  * @param check throws if the user may not make a change of settings; null for a user who may make any
  */
-public record Caller(String user, String source, Predicate<String> seesGroup, @Nullable Consumer<Proposal> check) {
+public record Caller(
+        String user, String source, PluginRoutes.@Nullable Invoker rights, @Nullable Consumer<Proposal> check) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
 
     /** A user who sees everything. */
     public Caller(String user, String source) {
-        this(user, source, group -> true, null);
+        this(user, source, null, null);
     }
 
     /** A user of the socket. */
@@ -58,6 +65,24 @@ public record Caller(String user, String source, Predicate<String> seesGroup, @N
     /** Whether the command has come through a socket of the node, which only the node's own user can open. */
     public boolean isOwnUser() {
         return source.equals(ofProcess().source);
+    }
+
+    /** The principal and address of a user of the cluster. */
+    public Optional<RequestContext> context() {
+        return rights == null ? Optional.empty() : rights.clusterUser();
+    }
+
+    /** Asks the authorizer, which logs nothing. */
+    public boolean may(AclOperation operation, ResourceType type, String name) {
+        return rights == null || rights.isAllowed(operation, type, name, false);
+    }
+
+    /** Ends the command unless the user has a right. */
+    public void require(AclOperation operation, ResourceType type, String name) {
+        if (rights != null && !rights.isAllowed(operation, type, name, true)) {
+            throw new IllegalArgumentException("not allowed to principal=" + user + ": the command needs " + operation
+                    + " on " + type.name().toLowerCase(Locale.ROOT) + "=" + Printable.of(name));
+        }
     }
 
     void enter(CommandSession session) {

@@ -114,11 +114,13 @@ public record JournalText(List<JournalEntry> entries) {
 
     /** Whether an undo without a number may mean this entry. */
     public static boolean isLast(JournalEntry entry) {
+        return entry.isOfSettings() && isInEffect(entry);
+    }
+
+    /** Whether the entry was applied, is no undo, and was not undone. */
+    public static boolean isInEffect(JournalEntry entry) {
         String result = entry.result();
-        return entry.isOfSettings()
-                && entry.isApplied()
-                && !result.contains("takes back")
-                && !result.contains("taken back by");
+        return entry.isApplied() && !result.contains("takes back") && !result.contains("taken back by");
     }
 
     private static Table changes(JournalEntry entry, Map<String, String> before, Map<String, String> after) {

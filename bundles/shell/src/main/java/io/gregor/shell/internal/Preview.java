@@ -15,7 +15,7 @@ public record Preview(String text, Table changes) {
     }
 
     /** The table below a heading, which is empty or ends with a line break. */
-    static Preview of(String heading, Table changes) {
+    public static Preview of(String heading, Table changes) {
         return new Preview(heading + changes.text(), changes);
     }
 }

@@ -37,6 +37,8 @@ public final class Suggestions {
             Map.entry("TOPIC", TOPICS),
             Map.entry("topic FILTER", TOPICS),
             Map.entry("group FILTER", GROUPS),
+            Map.entry("GROUP", GROUPS),
+            Map.entry("SHIPPED", new Source("NAME", "plugin:list", "--available")),
             Map.entry("LISTENER", LISTENERS),
             Map.entry("listener NAME", LISTENERS),
             Map.entry("PLUGIN", PLUGINS),
@@ -50,10 +52,16 @@ public final class Suggestions {
             Map.entry("LOGGER", new Source("LOGGER", "log:level")));
 
     private static final Map<String, List<String>> VALUES = Map.of(
-            "-o", List.of("json", "text"),
-            "--output", List.of("json", "text"),
-            "--protocol", List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
-            "LEVEL", List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "unset"));
+            "-o",
+            List.of("json", "text"),
+            "--output",
+            List.of("json", "text"),
+            "--protocol",
+            List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
+            "TO",
+            List.of("earliest", "latest"),
+            "LEVEL",
+            List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "unset"));
 
     private final CommandSession session;
     private final CommandPages pages;

@@ -80,9 +80,7 @@ final class FilterCall implements Suspendable {
         if (suspension != null || caller != Thread.currentThread()) {
             throw new IllegalStateException("a call may suspend once, on its own thread: filter=" + filter);
         }
-        if (filter.settings().isBrief()) {
-            throw new IllegalStateException("a filter with filter.brief=true must not suspend: filter=" + filter);
-        }
+
         suspension = new Suspension<T>(
                 result.toCompletableFuture(), TimeUnit.NANOSECONDS.convert(timeout), Objects.requireNonNull(then));
     }

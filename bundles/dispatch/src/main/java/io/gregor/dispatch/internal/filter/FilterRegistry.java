@@ -108,7 +108,7 @@ public final class FilterRegistry {
         RequestNotes notes = request.notes();
         return current.isEmpty() && (notes == null || !notes.hasClosedTopics())
                 ? null
-                : new RequestRecordFilters(request, this, current);
+                : new RequestRecordFilters(request, request.context(), this, current);
     }
 
     FilteredTopics filteredTopics(MetadataImage image) {

@@ -15,6 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.requests.ShareFetchRequest;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,7 +122,7 @@ final class PartitionExecution implements FilterCall.Owner {
                 : null;
         RecordsView view = new RecordsView(
                 decoded(),
-                new RecordsView.Origin(batches.partition(), request.context(), group),
+                new RecordsView.Origin(batches.partition(), filters.client(), group),
                 () -> filters.topics().settings(filter, object, topic),
                 call);
         Running begun = new Running(call, view, decoded());
@@ -187,9 +188,9 @@ final class PartitionExecution implements FilterCall.Owner {
     }
 
     private Progress finish() {
-        if (decoded != null) {
+        if (decoded != null || filters.needsBridge(topic, batches.records())) {
             boolean isOldest = request.apiKey() == ApiKeys.FETCH.id && request.apiVersion() <= OLDEST_FETCH;
-            end(decoded.encode(!isOldest), null);
+            end(decoded().encode(!isOldest), null);
         }
         return Progress.FINISHED;
     }
@@ -201,19 +202,24 @@ final class PartitionExecution implements FilterCall.Owner {
     }
 
     private void end(Records records, @Nullable RecordValidationException refusal) {
-        batches = new Batches(batches.partition(), records, List.of(), refusal);
+        batches = new Batches(
+                batches.partition(),
+                records,
+                List.of(),
+                refusal,
+                refusal == null && decoded != null && decoded.hasGaps());
         decoded = null;
         running = null;
     }
 
-    /** Takes the records out of a lent buffer. An unfinished partition then begins again. */
+    /** Takes the records out of a lent buffer. */
     void copyRecords() {
-        ByteBuffer lent = ((MemoryRecords) batches.records()).buffer();
-        end(
-                MemoryRecords.readableRecords(
-                        ByteBuffer.allocate(lent.remaining()).put(lent).flip()),
-                batches.refusal());
-        passed.clear();
+        MemoryRecords copy = MemoryRecords.readableRecords(
+                ByteBuffer.wrap(Utils.toArray(((MemoryRecords) batches.records()).buffer())));
+        batches = new Batches(batches.partition(), copy, List.of(), batches.refusal(), batches.hasGaps());
+        if (decoded != null) {
+            decoded.moveTo(copy);
+        }
     }
 
     private ApiException unavailable(BoundFilter filter, String why) {

@@ -20,6 +20,7 @@ final class RecordExecution {
     static final long READ_LIMIT_BYTES = 8 * 1024 * 1024;
 
     private final DispatchedRequest request;
+
     private final Consumer<List<Batches>> done;
     private final List<PartitionExecution> partitions = new ArrayList<>();
     private final Queue<PartitionExecution> ready = new ConcurrentLinkedQueue<>();
@@ -32,6 +33,7 @@ final class RecordExecution {
 
     RecordExecution(RequestRecordFilters filters, List<Batches> records, Consumer<List<Batches>> done) {
         this.request = filters.request();
+
         this.done = done;
         this.isLent = filters.isWrite() && request.response().isInline();
         records.forEach(batches -> partitions.add(new PartitionExecution(this, filters, batches)));
@@ -50,15 +52,20 @@ final class RecordExecution {
             if (progress == Progress.ABANDONED) {
                 return;
             }
-            if (progress == Progress.NEEDS_HANDLER_THREAD) {
+            boolean leavesProcessor = isLent && progress != Progress.FINISHED;
+            if (leavesProcessor) {
                 isLent = false;
                 partitions.forEach(PartitionExecution::copyRecords);
-                request.later(this::work);
-                return;
             }
-            ready.remove();
-            unfinished -= progress == Progress.FINISHED ? 1 : 0;
-            if (unfinished > 0 && unworked.decrementAndGet() == 0) {
+            if (progress != Progress.NEEDS_HANDLER_THREAD) {
+                ready.remove();
+                unfinished -= progress == Progress.FINISHED ? 1 : 0;
+                if (unfinished > 0 && unworked.decrementAndGet() == 0) {
+                    return;
+                }
+            }
+            if (leavesProcessor) {
+                request.later(this::work);
                 return;
             }
         }

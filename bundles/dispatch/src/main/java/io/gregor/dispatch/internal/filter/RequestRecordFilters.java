@@ -7,13 +7,21 @@ import io.gregor.dispatch.internal.request.RequestNotes;
 import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the record filters for the direction and the connection of one request. Immutable. */
-record RequestRecordFilters(DispatchedRequest request, FilterRegistry registry, FilteredTopics topics)
+record RequestRecordFilters(
+        DispatchedRequest request, RequestContext client, FilterRegistry registry, FilteredTopics topics)
         implements RecordFilters {
     private static final long BACKOFF_MS = 200;
 
@@ -24,7 +32,12 @@ record RequestRecordFilters(DispatchedRequest request, FilterRegistry registry, 
     /** The same after one of the filters has left. */
     RequestRecordFilters current() {
         registry.refresh();
-        return new RequestRecordFilters(request, registry, registry.filteredTopics(topics.image()));
+        return new RequestRecordFilters(request, client, registry, registry.filteredTopics(topics.image()));
+    }
+
+    @Override
+    public RecordFilters readBy(RequestContext reader) {
+        return new RequestRecordFilters(request, reader, registry, topics);
     }
 
     /** The filters that a topic's records pass, in order. */
@@ -35,7 +48,7 @@ record RequestRecordFilters(DispatchedRequest request, FilterRegistry registry, 
         }
         List<BoundFilter> filters = new ArrayList<>(stages.size());
         for (Stage stage : stages) {
-            if (isCalled(stage.filter()) && stage.covers(request.context())) {
+            if (isCalled(stage.filter()) && stage.covers(client)) {
                 filters.add(isWrite() ? filters.size() : 0, stage.filter());
             }
         }
@@ -61,7 +74,7 @@ record RequestRecordFilters(DispatchedRequest request, FilterRegistry registry, 
 
     private boolean has(Selection selection, String name) {
         for (Stage stage : selection.stages()) {
-            if (stage.filter().settings().name().equals(name) && stage.covers(request.context())) {
+            if (stage.filter().settings().name().equals(name) && stage.covers(client)) {
                 return true;
             }
         }
@@ -71,6 +84,23 @@ record RequestRecordFilters(DispatchedRequest request, FilterRegistry registry, 
     @Override
     public boolean covers(String topic) {
         return !of(topic).isEmpty() || closure(topic) != null;
+    }
+
+    /** kafkajs spins on a response of empty batches, and kafka-python 2.0.2 throws. Neither tells its software. */
+    @Override
+    public boolean needsBridge(String topic, Records fetched) {
+        if (request.apiKey() != ApiKeys.FETCH.id
+                || fetched.sizeInBytes() == 0
+                || topics.of(topic).stages().isEmpty()
+                || !client.clientInformation.equals(ClientInformation.EMPTY)) {
+            return false;
+        }
+        try {
+            Iterator<? extends RecordBatch> batches = fetched.batches().iterator();
+            return batches.hasNext() && Objects.equals(batches.next().countOrNull(), 0);
+        } catch (KafkaException foundWhenItIsSent) {
+            return false;
+        }
     }
 
     @Override

@@ -37,10 +37,32 @@ final class BatchWriter {
 
     private final List<RecordBatch> batches = new ArrayList<>();
 
-    /** A producer's batch with its changes. Damage must not get a valid checksum. */
-    static MemoryRecords written(RecordBatch batch, List<DecodedRecord> records) {
+    /** A producer's batch with its changes. Damage must not get a valid checksum, nor a wrong header pass for gaps. */
+    static MemoryRecords written(RecordBatch batch, int sent, List<DecodedRecord> records) {
         batch.ensureValid();
-        return encode(batch, records, batch.baseOffset(), batch.lastOffset());
+        if (batch.baseOffset() != 0
+                || batch.lastOffset() != sent - 1L
+                || (batch.hasProducerId() && batch.baseSequence() < 0)) {
+            throw new InvalidRecordException("the header does not fit records=" + sent + ": " + batch);
+        }
+        if (!records.isEmpty()) {
+            return encode(batch, records, batch.lastOffset());
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+        DefaultRecordBatch.writeEmptyHeader(
+                bytes,
+                RecordBatch.MAGIC_VALUE_V2,
+                batch.producerId(),
+                batch.producerEpoch(),
+                batch.baseSequence(),
+                0,
+                batch.lastOffset(),
+                batch.partitionLeaderEpoch(),
+                TimestampType.CREATE_TIME,
+                RecordBatch.NO_TIMESTAMP,
+                false,
+                false);
+        return MemoryRecords.readableRecords(bytes.flip());
     }
 
     /** Adds what is left of a fetched batch. */
@@ -52,8 +74,7 @@ final class BatchWriter {
         List<DecodedRecord> kept =
                 records.stream().filter(record -> !record.isHidden()).toList();
         if (!kept.isEmpty()) {
-            batches.add(
-                    encode(batch, kept, 0, kept.get(kept.size() - 1).offset()).firstBatch());
+            batches.add(encode(batch, kept, kept.get(kept.size() - 1).offset()).firstBatch());
         }
     }
 
@@ -99,13 +120,12 @@ final class BatchWriter {
         return MemoryRecords.readableRecords(bytes.flip());
     }
 
-    /** {@code shift} is added to the offset of each record. */
-    private static MemoryRecords encode(RecordBatch batch, List<DecodedRecord> records, long shift, long lastOffset) {
+    private static MemoryRecords encode(RecordBatch batch, List<DecodedRecord> records, long lastOffset) {
         MemoryRecordsBuilder builder = builder(batch);
         try {
             for (DecodedRecord record : records) {
                 builder.appendWithOffset(
-                        record.offset() + shift,
+                        record.offset(),
                         record.timestamp(),
                         withArray(record.rawKey()),
                         withArray(record.rawValue()),

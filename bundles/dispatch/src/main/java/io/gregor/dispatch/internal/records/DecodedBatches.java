@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -31,15 +33,15 @@ public final class DecodedBatches {
     /** About what the objects of a record take beside its bytes, and those of a header. */
     private static final int OBJECT_BYTES = 200;
 
-    private final MemoryRecords source;
     private final boolean isWrite;
     private final List<Batch> batches = new ArrayList<>();
     private final List<DecodedRecord> visible = new ArrayList<>();
+    private MemoryRecords source;
     private long heapBytes;
     private boolean isTouched;
     private boolean isChanged;
 
-    private record Batch(RecordBatch header, List<DecodedRecord> records, boolean isAborted) {}
+    private record Batch(RecordBatch header, List<DecodedRecord> records, boolean isLeftOut) {}
 
     private DecodedBatches(MemoryRecords source, boolean isWrite) {
         this.source = source;
@@ -53,7 +55,8 @@ public final class DecodedBatches {
 
     /**
      * Decodes whole batches until they take {@code enoughBytes} of heap. Aborted batches are left out, because kafkajs
-     * recognizes an aborted transaction only if it sees the first record. Throws the {@link ApiException} for the client.
+     * recognizes an aborted transaction only if it sees the first record, and so are empty ones.
+     * Throws the {@link ApiException} for the client.
      */
     public static DecodedBatches fetched(Records records, List<AbortedTransaction> aborted, long enoughBytes) {
         return new DecodedBatches(inMemory(records), false).decode(aborted, enoughBytes);
@@ -76,11 +79,11 @@ public final class DecodedBatches {
         AbortedBatches skipped = new AbortedBatches(aborted);
         try (BufferSupplier buffers = BufferSupplier.create()) {
             for (RecordBatch batch : source.batches()) {
-                boolean isAborted = skipped.isAborted(batch);
-                List<DecodedRecord> records = isAborted || batch.isControlBatch() ? List.of() : decode(batch, buffers);
-                batches.add(new Batch(batch, records, isAborted));
+                boolean isLeftOut = skipped.isAborted(batch) || (!isWrite && Objects.equals(batch.countOrNull(), 0));
+                List<DecodedRecord> records = isLeftOut || batch.isControlBatch() ? List.of() : decode(batch, buffers);
+                batches.add(new Batch(batch, records, isLeftOut));
                 visible.addAll(records);
-                isChanged |= isAborted;
+                isChanged |= isLeftOut;
                 if (heapBytes >= enoughBytes) {
                     break;
                 }
@@ -117,6 +120,15 @@ public final class DecodedBatches {
         return records;
     }
 
+    /** Lets go of a producer's batch in favour of a copy. The records stay the same objects, with their changes. */
+    public void moveTo(MemoryRecords copy) {
+        source = copy;
+        Batch moved = new Batch(copy.firstBatch(), batches.get(0).records(), false);
+        batches.set(0, moved);
+        Iterator<Record> copied = moved.header().iterator();
+        moved.records().forEach(record -> record.moveTo(copied.next()));
+    }
+
     /** The records that no filter has hidden so far. */
     public List<FilteredRecord> visible() {
         return Collections.unmodifiableList(visible);
@@ -133,6 +145,11 @@ public final class DecodedBatches {
     /** The header of a producer's batch. */
     public RecordBatch firstBatch() {
         return batches.get(0).header();
+    }
+
+    /** Whether a filter has dropped records of a producer's batch. */
+    public boolean hasGaps() {
+        return isWrite && visible.size() < batches.get(0).records().size();
     }
 
     /** An estimate of the heap that the records take. */
@@ -168,7 +185,9 @@ public final class DecodedBatches {
      */
     public MemoryRecords encode(boolean skipsControlBatches) {
         if (isWrite) {
-            return isChanged ? BatchWriter.written(firstBatch(), visible) : source;
+            return isChanged
+                    ? BatchWriter.written(firstBatch(), batches.get(0).records().size(), visible)
+                    : source;
         }
         if (!isChanged) {
             int bytes = batches.stream()
@@ -178,7 +197,7 @@ public final class DecodedBatches {
         }
         BatchWriter writer = new BatchWriter();
         batches.stream()
-                .filter(batch -> !batch.isAborted())
+                .filter(batch -> !batch.isLeftOut())
                 .forEach(batch -> writer.add(batch.header(), batch.records()));
         return writer.endAt(batches.get(batches.size() - 1).header(), skipsControlBatches);
     }

@@ -10,13 +10,14 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** One record and the filters' changes to it. Owned by the thread that works on its {@link DecodedBatches}. */
 public final class DecodedRecord implements FilteredRecord {
     private final DecodedBatches owner;
-    private final Record original;
     private final long offset;
+    private Record original;
 
     /** Null while the record is unchanged. */
     private @Nullable SimpleRecord changed;
@@ -96,6 +97,11 @@ public final class DecodedRecord implements FilteredRecord {
         }
     }
 
+    @Override
+    public void replaceHeaders(List<Header> headers) {
+        change(timestamp(), rawKey(), rawValue(), headers.toArray(Header[]::new));
+    }
+
     private void change(long timestamp, @Nullable ByteBuffer key, @Nullable ByteBuffer value, Header[] headers) {
         changed = new SimpleRecord(timestamp, key, value, headers);
         owner.touch();
@@ -105,6 +111,25 @@ public final class DecodedRecord implements FilteredRecord {
     public void hide() {
         isHiding = true;
         owner.touch();
+    }
+
+    /** A change is copied too, because its other parts are views of the original. */
+    void moveTo(Record copy) {
+        original = copy;
+        changed = copyOf(changed);
+        committed = copyOf(committed);
+    }
+
+    private static @Nullable SimpleRecord copyOf(@Nullable SimpleRecord record) {
+        return record == null
+                ? null
+                : new SimpleRecord(
+                        record.timestamp(),
+                        Utils.toNullableArray(record.key()),
+                        Utils.toNullableArray(record.value()),
+                        Stream.of(record.headers())
+                                .map(header -> new RecordHeader(header.key(), header.value()))
+                                .toArray(Header[]::new));
     }
 
     void commit() {

@@ -92,6 +92,14 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
         });
     }
 
+    @Override
+    public void drop(FilteredRecord record) {
+        if (isTransactional()) {
+            throw new IllegalStateException("a transaction must stay whole: partition=" + partition());
+        }
+        batches.own(record).hide();
+    }
+
     private static String shortened(String reason) {
         return reason.substring(0, Math.min(reason.length(), REASON_LIMIT));
     }

@@ -1,86 +1,28 @@
 package io.gregor.dispatch.internal.filter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.api.RequestFilter;
-import io.gregor.api.records.FetchedRecords;
-import io.gregor.api.records.FilteredRecords;
-import io.gregor.api.records.RecordFilter;
-import io.gregor.api.records.WrittenRecords;
 import io.gregor.dispatch.internal.Frames;
-import io.gregor.dispatch.internal.request.DispatchedRequest;
-import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
 import io.gregor.internal.plugin.ServingState;
-import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.testing.FakeBundle;
-import io.gregor.testing.FakeReference;
-import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceResponse;
-import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.image.MetadataDelta;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.image.MetadataProvenance;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The handler of these tests passes the records "a" and "b" of each topic to the filters. */
-class RecordFiltersTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
-    private final FilterFixture node = new FilterFixture();
-    private final List<Batches> given = new ArrayList<>();
-    private final List<Batches> results = new ArrayList<>();
-    private MetadataImage image = MetadataImage.EMPTY;
-    private RecordFilters filters;
-    private boolean isInline;
-
-    @BeforeEach
-    void serve() {
-        node.services.add(
-                request -> {
-                    if (isInline) {
-                        ((DispatchedRequest) request).response().markInline();
-                    }
-                    filters = ((RecordFilters.Source) request).recordFilters(image);
-                    if (filters != null) {
-                        filters.filter(given, results::addAll);
-                    }
-                },
-                0,
-                ApiKeys.PRODUCE.id,
-                ApiKeys.FETCH.id);
-    }
-
-    @AfterEach
-    void close() {
-        node.filters.registry.close();
-    }
-
+class RecordFiltersTest extends RecordFiltersFixture {
     @Test
     void otherTopicsAndTheOtherDirectionAreNotTouched() {
         write("t");
@@ -233,10 +175,45 @@ class RecordFiltersTest {
     }
 
     @Test
-    void briefFilterMustNotSuspend() {
-        add(onWrite(records -> records.suspend(new CompletableFuture<>(), TIMEOUT, never -> {})), "filter.brief", true);
+    void briefFilterThatSuspendsKeepsItsChangesWithoutTheLentBuffer() {
+        CompletableFuture<String> result = new CompletableFuture<>();
+        add(
+                onWrite(records -> {
+                    records.iterator().next().replaceTimestamp(7);
+                    if (isInline) {
+                        records.suspend(result, TIMEOUT, suffix -> append(records, suffix));
+                    }
+                }),
+                "filter.brief",
+                true);
+        write("t");
+        isInline = true;
 
-        assertThat(write("t")).containsExactly("NOT_ENOUGH_REPLICAS");
+        assertThat(write("other", "t1", "t2")).isEmpty();
+        given.forEach(
+                lent -> Arrays.fill(((MemoryRecords) lent.records()).buffer().array(), (byte) 0));
+        result.complete("!");
+        node.runOne();
+
+        assertThat(results()).containsExactly("a b", "a! b!", "a! b!");
+        assertThat(results.get(1).records().records().iterator().next().timestamp())
+                .isEqualTo(7);
+    }
+
+    @Test
+    void emptiedBatchIsBridgedForAClientThatWouldSpinOnIt() {
+        add(onWrite(records -> records.forEach(records::drop)));
+        assertThat(write("t")).containsExactly("");
+        Batches emptied = results.remove(0);
+        assertThat(emptied.hasGaps()).isTrue();
+        given.set(0, emptied);
+
+        node.take(Frames.of(ApiKeys.FETCH, 12, new FetchRequestData()));
+
+        assertThat(results.get(0).records().batches())
+                .singleElement()
+                .matches(batch -> batch.isControlBatch() && batch.lastOffset() == 1);
+        assertThat(filters.needsBridge("other", emptied.records())).isFalse();
     }
 
     @Test
@@ -296,86 +273,5 @@ class RecordFiltersTest {
         assertThat(results)
                 .extracting(Batches::records)
                 .containsExactly(given.get(0).records(), MemoryRecords.EMPTY);
-    }
-
-    private void set(String topic, String key, String value) {
-        MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
-        Uuid id = new Uuid(1, topic.hashCode());
-        if (image.topics().getTopic(id) == null) {
-            delta.replay(new TopicRecord().setName(topic).setTopicId(id));
-        }
-        delta.replay(PluginTopicConfigs.record(id, key, value).message());
-        image = delta.apply(MetadataProvenance.EMPTY);
-    }
-
-    private FakeReference<RequestFilter> add(RecordFilter filter, Object... more) {
-        return node.filters.add(
-                null,
-                filter,
-                0,
-                Stream.concat(Stream.of("filter.name", "test", "topic", "t*"), Stream.of(more))
-                        .toArray());
-    }
-
-    private List<String> write(String... topics) {
-        return send(Frames.of(ApiKeys.PRODUCE, 11, new ProduceRequestData().setAcks((short) 1)), topics);
-    }
-
-    private List<String> read(String... topics) {
-        return send(Frames.of(ApiKeys.FETCH, 12, new FetchRequestData()), topics);
-    }
-
-    private List<String> send(ByteBuffer frame, String... topics) {
-        given.clear();
-        results.clear();
-        Stream.of(topics).forEach(topic -> given.add(batches(topic, records())));
-        node.take(frame);
-        return results();
-    }
-
-    private List<String> results() {
-        return results.stream()
-                .map(one -> one.refusal() != null
-                        ? Errors.forException(one.refusal().invalidException()).name()
-                        : Utils.toList(one.records().records()).stream()
-                                .map(record -> Utils.utf8(record.value()))
-                                .collect(Collectors.joining(" ")))
-                .toList();
-    }
-
-    private static Batches batches(String topic, MemoryRecords records) {
-        return new Batches(new TopicPartition(topic, 0), records, List.of(), null);
-    }
-
-    private static MemoryRecords records() {
-        return MemoryRecords.withRecords(
-                Compression.NONE, new SimpleRecord(Utils.utf8("a")), new SimpleRecord(Utils.utf8("b")));
-    }
-
-    private static void append(FilteredRecords records, String suffix) {
-        records.forEach(record -> record.replaceValue(UTF_8.encode(UTF_8.decode(record.value()) + suffix)));
-    }
-
-    private static RecordFilter onWrite(Consumer<WrittenRecords> work) {
-        return new RecordFilter() {
-            @Override
-            public void filterWrite(WrittenRecords records) {
-                work.accept(records);
-            }
-        };
-    }
-
-    private static RecordFilter onBoth(Consumer<FilteredRecords> work) {
-        return new RecordFilter() {
-            @Override
-            public void filterWrite(WrittenRecords records) {
-                work.accept(records);
-            }
-
-            @Override
-            public void filterRead(FetchedRecords records) {
-                work.accept(records);
-            }
-        };
     }
 }

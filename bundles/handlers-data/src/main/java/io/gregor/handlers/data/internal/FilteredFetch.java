@@ -13,6 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Passes what a consumer's Fetch has read through the record filters. Handed from thread to thread with the request. */
 public final class FilteredFetch {
     private final Request request;
+    private final @Nullable RequestContext reader;
     private final ServedMetadata metadata;
     private final List<PartitionFetch> requested;
     private final @Nullable RecordFilters atStart;
@@ -28,11 +30,16 @@ public final class FilteredFetch {
 
     /** Moves the partitions whose filter is missing or out from {@code requested} to the builder's refusals. */
     public FilteredFetch(
-            Request request, ServedMetadata metadata, List<PartitionFetch> requested, FetchResponseBuilder builder) {
+            Request request,
+            @Nullable RequestContext reader,
+            ServedMetadata metadata,
+            List<PartitionFetch> requested,
+            FetchResponseBuilder builder) {
         this.request = request;
+        this.reader = reader;
         this.metadata = metadata;
         this.requested = requested;
-        RecordFilters filters = RecordFiltering.of(request, metadata);
+        RecordFilters filters = currentFilters();
         this.atStart = filters;
         if (filters != null) {
             hasRefusals = requested.removeIf(one -> {
@@ -48,6 +55,11 @@ public final class FilteredFetch {
         }
     }
 
+    private @Nullable RecordFilters currentFilters() {
+        RecordFilters filters = RecordFiltering.of(request, metadata);
+        return filters == null || reader == null ? filters : filters.readBy(reader);
+    }
+
     /** The most bytes to read. */
     public int maxBytes() {
         return isFiltered ? RecordFiltering.MAX_FETCH_BYTES : Integer.MAX_VALUE;
@@ -55,8 +67,8 @@ public final class FilteredFetch {
 
     /** Filters by the present settings, because a topic may have got its filter while the fetch waited. Any thread. */
     public void filter(List<FetchPartitionData> read, Consumer<List<FetchPartitionData>> done) {
-        RecordFilters filters = RecordFiltering.of(request, metadata);
-        if (!isFiltered && (filters == null || !coversAny(filters))) {
+        RecordFilters filters = currentFilters();
+        if (!isFiltered && (filters == null || !(coversAny(filters) || needsBridge(filters, read)))) {
             done.accept(read);
             return;
         }
@@ -71,7 +83,9 @@ public final class FilteredFetch {
                 places.add(i);
                 batches.add(new Batches(
                         partition,
-                        one.records,
+                        used.needsBridge(partition.topic(), one.records)
+                                ? one.records.slice(0, RecordFiltering.MAX_FETCH_BYTES)
+                                : one.records,
                         one.abortedTransactions.orElse(List.of()),
                         RecordFiltering.ifDeleted(partition, metadata)));
             }
@@ -101,6 +115,15 @@ public final class FilteredFetch {
         return records.lastBatch()
                 .filter(last -> last.lastOffset() > 0 || !Objects.equals(last.countOrNull(), 0))
                 .isPresent();
+    }
+
+    private boolean needsBridge(RecordFilters filters, List<FetchPartitionData> read) {
+        for (int i = 0; i < read.size(); i++) {
+            if (filters.needsBridge(requested.get(i).partition().topic(), read.get(i).records)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean coversAny(RecordFilters filters) {

@@ -48,7 +48,8 @@ public final class FilteredWrites {
         filters.filter(written, results -> {
             for (int i = 0; i < results.size(); i++) {
                 Batches result = results.get(i);
-                records.set(i, records.get(i).filtered((MemoryRecords) result.records(), result.refusal()));
+                PartitionRecords filtered = records.get(i).filtered((MemoryRecords) result.records(), result.refusal());
+                records.set(i, result.hasGaps() ? filtered.withGaps() : filtered);
             }
             done.run();
         });

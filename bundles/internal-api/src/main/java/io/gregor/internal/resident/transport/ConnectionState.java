@@ -70,6 +70,7 @@ public record ConnectionState(
             boolean isThrottled,
             long throttledUntilNs,
             short lastApiKey,
+            String clientId,
             ClientInformation client) {}
 
     /**

@@ -112,6 +112,25 @@ final class ChangeReports {
         journal.put(new JournalLine(entry, NO_NUMBER));
     }
 
+    /** Returns its number. */
+    long recordUndoable(String who, String source, Map<String, String> before, Map<String, String> after, long undoes) {
+        long number = journal.nextNumber();
+        journal.put(new JournalLine(
+                new JournalEntry(
+                        number,
+                        nowMs.getAsLong(),
+                        who,
+                        source,
+                        Scope.CLUSTER,
+                        before,
+                        after,
+                        JournalLine.APPLIED,
+                        false,
+                        State.APPLIED),
+                undoes));
+        return number;
+    }
+
     /** Records a reload of the file, and later the report of its follow-up work. Returns its number. */
     long reloaded(String who, Map<String, String> before, Map<String, String> after, CompletableFuture<String> report) {
         JournalLine line = ofFile(who, before, after, State.APPLIED, JournalLine.APPLIED);

@@ -3,6 +3,7 @@ package io.gregor.node.internal.change;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Lets other bundles record changes of plugins and certificates in the {@link ChangeJournal}. Shared: any thread. */
 final class JournalService implements Journal {
@@ -27,6 +28,13 @@ final class JournalService implements Journal {
         Map<String, String> was = Map.copyOf(before);
         Map<String, String> is = Map.copyOf(after);
         thread.soon(() -> reports.recordNonSettings(who, source, was, is, state, result));
+    }
+
+    @Override
+    public CompletableFuture<Long> addUndoable(
+            String who, String source, Map<String, String> before, Map<String, String> after, long undoes) {
+        return CompletableFuture.supplyAsync(
+                () -> reports.recordUndoable(who, source, before, after, undoes), thread::soon);
     }
 
     @Override

@@ -23,6 +23,10 @@ import org.osgi.framework.Version;
  */
 record Distribution(Path directory, Version version) {
     private static final List<String> CODE = List.of("bin", "lib", "bundles");
+
+    /** It is copied with a release, but an update does not touch the plugins that were enabled from it. */
+    private static final String PLUGINS = "plugins";
+
     private static final Pattern LAUNCHER = Pattern.compile("launcher-(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})(\\D.*)?\\.jar");
     private static final Pattern CLASS_ARCHIVE = Pattern.compile("classes-\\w+\\.jsa.*");
     private static final Pattern JAR_VERSION = Pattern.compile("-\\d[^/]*\\.jar$");
@@ -47,7 +51,9 @@ record Distribution(Path directory, Version version) {
     /** The folders and files with its code; each folder comes before its content. */
     List<Path> code() throws IOException {
         List<Path> all = new ArrayList<>();
-        for (String folder : CODE) {
+        for (String folder : Stream.concat(
+                        CODE.stream(), Stream.of(PLUGINS).filter(name -> Files.isDirectory(directory.resolve(name))))
+                .toList()) {
             try (Stream<Path> files = Files.walk(directory.resolve(folder))) {
                 files.filter(file -> !CLASS_ARCHIVE.matcher(name(file)).matches())
                         .forEach(all::add);
@@ -61,7 +67,9 @@ record Distribution(Path directory, Version version) {
         Map<String, Path> parts = new TreeMap<>();
         for (Path file : code()) {
             Path path = directory.relativize(file);
-            if (Files.isRegularFile(file) && parts.put(partName(file, path), file) != null) {
+            if (Files.isRegularFile(file)
+                    && !path.startsWith(PLUGINS)
+                    && parts.put(partName(file, path), file) != null) {
                 throw new RefusedChangeException(
                         "it has two versions of file=" + path, "unpack the release into an empty folder");
             }

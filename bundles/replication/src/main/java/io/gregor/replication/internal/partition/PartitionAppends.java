@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
@@ -27,6 +28,7 @@ import org.apache.kafka.storage.internals.log.LogOffsetMetadata;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.RecordValidationStats;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's writes to one partition's log: append, advance the high watermark, delete records. Takes the partition's
@@ -49,15 +51,21 @@ public final class PartitionAppends {
             RequestLocal local,
             AppendListener client) {
         MemoryRecords records = one.records();
-        partition.readLock().lock();
+        Lock lock = one.hasGaps() ? partition.writeLock() : partition.readLock();
+        lock.lock();
         try {
             Leadership leadership = partition.leadership();
             UnifiedLog log = partition.leaderLog();
             if (log == null) {
                 throw notLeader(partition);
             }
+            LogAppendSummary stored = one.refusal() != null || one.hasGaps() ? stored(log, records.firstBatch()) : null;
+            if (stored != null) {
+                return stored;
+            }
             if (one.refusal() != null) {
-                return storedOrRefused(partition, log, records.firstBatch(), one.refusal());
+                partition.unknownProducers().refused(records.firstBatch(), leadership.leaderEpoch());
+                throw one.refusal();
             }
             RecordBatch first = origin == AppendOrigin.CLIENT ? records.firstBatch() : null;
             boolean isNewProducer =
@@ -66,8 +74,16 @@ public final class PartitionAppends {
                 requireEnoughInSync(partition, log);
             }
             partition.beforeAppend(log);
-            LogAppendInfo appended = log.appendAsLeader(
-                    records, leadership.leaderEpoch(), origin, local, one.guard(), one.transactionVersion());
+            LogAppendInfo appended = one.hasGaps()
+                    ? GappedAppend.append(
+                            log,
+                            records,
+                            leadership.leaderEpoch(),
+                            partition.broker().time(),
+                            UnifiedLog.newValidatorMetricsRecorder(
+                                    partition.broker().logs().topicStats().allTopicsStats()))
+                    : log.appendAsLeader(
+                            records, leadership.leaderEpoch(), origin, local, one.guard(), one.transactionVersion());
             if (first != null && isNewProducer) {
                 partition.unknownProducers().forget(first.producerId());
                 client.afterNewProducer(partition.topicPartition(), first.producerId());
@@ -82,13 +98,12 @@ public final class PartitionAppends {
                     appended.recordErrors(),
                     advanced ? LeaderHwChange.INCREASED : LeaderHwChange.SAME);
         } finally {
-            partition.readLock().unlock();
+            lock.unlock();
         }
     }
 
-    /** A filter may refuse the retry of a batch that it has passed before. The producer must learn that it is stored. */
-    private static LogAppendSummary storedOrRefused(
-            Partition partition, UnifiedLog log, RecordBatch batch, RuntimeException refusal) {
+    /** The earlier append of this batch, if any. A producer must learn of it, whatever a filter says of the retry. */
+    private static @Nullable LogAppendSummary stored(UnifiedLog log, RecordBatch batch) {
         if (batch.hasProducerId() && ProducerLimit.isKnown(log, batch.producerId())) {
             // A copy, because an append on the producer's previous connection may change the entry meanwhile.
             Object[] latest = log.producerStateManager()
@@ -111,8 +126,7 @@ public final class PartitionAppends {
                 }
             }
         }
-        partition.unknownProducers().refused(batch, partition.leadership().leaderEpoch());
-        throw refusal;
+        return null;
     }
 
     private static void requireEnoughInSync(Partition partition, UnifiedLog log) {

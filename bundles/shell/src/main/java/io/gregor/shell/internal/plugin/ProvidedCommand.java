@@ -8,6 +8,7 @@ import io.gregor.api.shell.ShellCommand;
 import io.gregor.internal.shell.Commands;
 import io.gregor.internal.shell.PluginRoutes.Invoker;
 import io.gregor.shared.text.Printable;
+import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.CommandPage;
 import io.gregor.shell.internal.OutputOptions;
 import io.gregor.shell.internal.ParsedArguments;
@@ -19,16 +20,20 @@ import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +42,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param plugin the bundle's symbolic name
  */
-record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, Method method) {
+record ProvidedCommand(
+        String plugin, long bundleId, CommandProvider provider, Method method, Supplier<SettingChanges> changes) {
     private static final Logger LOGGER = LoggerFactory.getLogger(ProvidedCommands.class);
 
     ShellCommand declared() {
@@ -72,7 +78,7 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
         ParsedArguments words = Syntax.of(page()).read(typed);
         boolean takesFilters = CommandPage.takesFilters(method);
         List<String> arguments = takesFilters ? List.of() : words.from(0);
-        CommandCall call = new Running(arguments, words, user, progress, new AtomicReference<>(""));
+        CommandCall call = new Running(arguments, words, user, progress, new AtomicReference<>(""), changes);
         try {
             Object result = Objects.requireNonNull(method.invoke(provider, call), "it has returned null");
             return new PluginOutput(call).of(result, takesFilters ? words.from(0) : List.of());
@@ -116,7 +122,8 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
             ParsedArguments words,
             Invoker invoker,
             PrintStream console,
-            AtomicReference<String> shown)
+            AtomicReference<String> shown,
+            Supplier<SettingChanges> changes)
             implements CommandCall {
         @Override
         public List<String> options(String name) {
@@ -143,6 +150,22 @@ record ProvidedCommand(String plugin, long bundleId, CommandProvider provider, M
             if (!invoker.isAllowed(operation, type, name, true)) {
                 CommandCall.super.require(operation, type, name);
             }
+        }
+
+        @Override
+        public String changeTopic(String topic, Map<String, @Nullable String> values) {
+            require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
+            return changes.get().changeTopic(caller(), topic, values, has("--dry-run"));
+        }
+
+        @Override
+        public String changeCluster(Map<String, @Nullable String> values) {
+            require(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+            return changes.get().changeCluster(caller(), values, has("--dry-run"));
+        }
+
+        private Caller caller() {
+            return new Caller(user(), invoker instanceof ProvidedCommands.OwnUser ? "shell" : "console", invoker, null);
         }
 
         @Override

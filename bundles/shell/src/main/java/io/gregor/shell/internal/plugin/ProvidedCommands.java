@@ -31,6 +31,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
@@ -54,6 +55,10 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
     private final List<ProvidedCommand> all = new CopyOnWriteArrayList<>();
     private final Map<Long, Long> runningByBundle = new ConcurrentHashMap<>();
     private volatile Map<Long, ServingState> states = Map.of();
+
+    /** It needs the node's configuration, which the shell does not wait for. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable SettingChanges changes;
 
     /** Called by Declarative Services. */
     @Activate
@@ -81,7 +86,7 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
                             plugin,
                             name);
                 }
-                all.add(new ProvidedCommand(plugin, bundle.getBundleId(), provider, method));
+                all.add(new ProvidedCommand(plugin, bundle.getBundleId(), provider, method, this::changes));
             });
         } catch (RuntimeException | LinkageError wrong) {
             LOGGER.error(
@@ -89,6 +94,14 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
                     plugin,
                     ProvidedCommand.message(wrong));
         }
+    }
+
+    private SettingChanges changes() {
+        SettingChanges present = changes;
+        if (present == null) {
+            throw new IllegalArgumentException("settings cannot be changed yet; try again in a moment");
+        }
+        return present;
     }
 
     void removeProvider(CommandProvider provider) {
@@ -230,7 +243,7 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
         }
     }
 
-    private record OwnUser(String who) implements PluginRoutes.Invoker {
+    record OwnUser(String who) implements PluginRoutes.Invoker {
         @Override
         public Optional<RequestContext> clusterUser() {
             return Optional.empty();

@@ -1,6 +1,9 @@
 package io.gregor.shell.internal.topic;
 
+import io.gregor.api.records.RecordDecoder;
+import io.gregor.shared.fetch.FetchForUser;
 import io.gregor.shell.internal.output.Table;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,9 +21,11 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.apache.kafka.image.TopicImage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a few records as a consumer without a group, with {@code read_uncommitted}. Owned by the thread that runs the
@@ -37,12 +42,21 @@ public final class RecordReader {
     private final BrokerCalls calls;
     private final int count;
     private final long deadlineMs;
+    private @Nullable RequestContext reader;
+    private List<RecordDecoder> decoders = List.of();
 
     /** Reads up to this many records. */
     public RecordReader(BrokerCalls calls, int count) {
         this.calls = calls;
         this.count = count;
         this.deadlineMs = calls.time().hiResClockMs() + LIMIT_MS;
+    }
+
+    /** Shows what a user may see, or with null the broker's principal, in the words of the plugins that know the topic. */
+    public RecordReader of(@Nullable RequestContext user, List<RecordDecoder> ofPlugins) {
+        reader = user;
+        decoders = ofPlugins;
+        return this;
     }
 
     /** The last records, or the first from an offset on. Partitions are merged by time. */
@@ -115,7 +129,11 @@ public final class RecordReader {
                     while (records.hasNext() && !isFull.getAsBoolean()) {
                         Record record = records.next();
                         if (record.offset() >= asked && record.offset() < span.end()) {
-                            found.add(ShownRecord.of(span.partition().partition(), record));
+                            found.add(ShownRecord.of(
+                                    span.partition().partition(),
+                                    record,
+                                    decoded(span, record, true),
+                                    decoded(span, record, false)));
                         }
                         if (found.size() > count) {
                             found.remove();
@@ -130,6 +148,27 @@ public final class RecordReader {
             }
         }
         return found;
+    }
+
+    private Optional<String> decoded(Span span, Record record, boolean isKey) {
+        ByteBuffer bytes = isKey ? record.key() : record.value();
+        try {
+            return bytes == null
+                    ? Optional.empty()
+                    : decoders.stream()
+                            .flatMap(one -> one
+                                    .decode(
+                                            span.topic().name(),
+                                            isKey,
+                                            bytes.asReadOnlyBuffer(),
+                                            List.of(record.headers()))
+                                    .stream())
+                            .findFirst();
+        } catch (RuntimeException | LinkageError ofPlugin) {
+            decoders = List.of();
+            calls.note("records are not decoded: " + ofPlugin.getMessage());
+            return Optional.empty();
+        }
     }
 
     private boolean fits(Span span, MutableRecordBatch batch) {
@@ -158,8 +197,10 @@ public final class RecordReader {
                 span.topic().id(), offset, FetchRequest.INVALID_LOG_START_OFFSET, FETCH_BYTES, Optional.empty());
         FetchResponseData response = calls.call(
                         Topics.leader(span.topic(), span.partition().partition()),
-                        FetchRequest.Builder.forConsumer(
-                                ApiKeys.FETCH.latestVersion(false), 0, 0, Map.of(span.partition(), wanted)),
+                        FetchForUser.of(
+                                reader,
+                                FetchRequest.Builder.forConsumer(
+                                        ApiKeys.FETCH.latestVersion(false), 0, 0, Map.of(span.partition(), wanted))),
                         FetchResponse.class,
                         BrokerCalls.READ_TIMEOUT_MS)
                 .data();

@@ -6,17 +6,27 @@ import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /** What {@code topic:read} keeps of a record. Immutable. */
-record ShownRecord(int partition, long offset, long timeMs, Payload key, Payload value, Cell headers) {
+record ShownRecord(
+        int partition,
+        long offset,
+        long timeMs,
+        Payload key,
+        Payload value,
+        Cell headers,
+        @Nullable String decodedKey,
+        @Nullable String decodedValue) {
     private static final int PAYLOAD_BYTES = 8 * 1024;
     private static final int HEADER_BYTES = 256;
     private static final int HEADERS = 32;
 
-    static ShownRecord of(int partition, Record record) {
+    static ShownRecord of(int partition, Record record, Optional<String> decodedKey, Optional<String> decodedValue) {
         StringJoiner text = new StringJoiner(" ").setEmptyValue("-");
         List<Details> headers = new ArrayList<>();
         Arrays.stream(record.headers()).limit(HEADERS).forEach(header -> {
@@ -33,7 +43,19 @@ record ShownRecord(int partition, long offset, long timeMs, Payload key, Payload
                 record.timestamp(),
                 Payload.of(record.key(), PAYLOAD_BYTES),
                 Payload.of(record.value(), PAYLOAD_BYTES),
-                new Cell(text.toString(), headers));
+                new Cell(text.toString(), headers),
+                cut(decodedKey),
+                cut(decodedValue));
+    }
+
+    private static @Nullable String cut(Optional<String> decoded) {
+        return decoded.map(text -> text.length() > PAYLOAD_BYTES ? text.substring(0, PAYLOAD_BYTES) + "…" : text)
+                .orElse(null);
+    }
+
+    /** The JSON keeps the bytes. */
+    private static Cell cell(Payload bytes, @Nullable String decoded) {
+        return decoded == null ? bytes.cell() : new Cell(decoded, bytes.cell().value());
     }
 
     static Table table(List<ShownRecord> records) {
@@ -42,13 +64,15 @@ record ShownRecord(int partition, long offset, long timeMs, Payload key, Payload
                         one.partition,
                         one.offset,
                         one.timeMs < 0 ? Cell.NONE : Cell.time(one.timeMs),
-                        one.key.cell(),
+                        cell(one.key, one.decodedKey),
                         one.headers,
-                        one.value.cell())
+                        cell(one.value, one.decodedValue))
                 .with("keyEncoding", one.key.encoding())
                 .with("keyBytes", one.key.sizeBytes())
                 .with("valueEncoding", one.value.encoding())
-                .with("valueBytes", one.value.sizeBytes()));
+                .with("valueBytes", one.value.sizeBytes())
+                .with("decodedKey", one.decodedKey)
+                .with("decodedValue", one.decodedValue));
         return table;
     }
 }

@@ -7,15 +7,18 @@ import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.output.Cell;
-import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -86,44 +89,64 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
         return all;
     }
 
-    public Details set(String topic, Map<String, String> values, boolean isDryRun) {
+    /** The change that deletes keys which are set. */
+    public TopicChange unsetting(String topic, List<String> keys) {
         Topics.find(calls.image(), topic, OptionalInt.empty());
-        return alter(
-                topic,
-                values.entrySet().stream()
-                        .map(one -> new AlterableConfig()
-                                .setName(one.getKey())
-                                .setValue(one.getValue())
-                                .setConfigOperation(OpType.SET.id()))
-                        .toList(),
-                isDryRun);
-    }
-
-    public Details unset(String topic, List<String> keys, boolean isDryRun) {
-        Topics.find(calls.image(), topic, OptionalInt.empty());
-        Map<String, String> stored = new HashMap<>(PluginTopicConfigs.of(calls.image(), topic));
-        stored.putAll(
-                calls.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        Map<String, String> stored = TopicChange.stored(calls.image(), topic);
+        Map<String, @Nullable String> values = new TreeMap<>();
         for (String key : keys) {
+            values.put(key, null);
             if (!stored.containsKey(key)) {
                 throw new IllegalArgumentException("key=" + Printable.of(key.split("=", 2)[0])
                         + (key.contains("=") ? " takes no value here" : " is not set") + ", topic:settings " + topic
                         + " from=topic lists the keys that are set");
             }
         }
-        return alter(
-                topic,
-                keys.stream()
-                        .distinct()
-                        .map(key -> new AlterableConfig().setName(key).setConfigOperation(OpType.DELETE.id()))
-                        .toList(),
-                isDryRun);
+        return new TopicChange(topic, values);
     }
 
-    private Details alter(String topic, List<AlterableConfig> changes, boolean isDryRun) {
+    /** Makes or checks a change, and returns the keys of the topic whose values are no secret. */
+    public Set<String> alter(TopicChange change, boolean isDryRun) {
+        Set<String> open = describe(change.topic()).stream()
+                .filter(entry -> !entry.isSensitive())
+                .map(DescribeConfigsResourceResult::name)
+                .collect(Collectors.toSet());
+        send(change, isDryRun, "topic=" + change.topic() + " is not changed");
+        return open;
+    }
+
+    /** Has each running broker check a change that guards the topic with a further filter, and returns them. */
+    public List<Integer> checkEverywhere(TopicChange change) {
+        Topics.find(calls.image(), change.topic(), OptionalInt.empty());
+        Set<String> added = new HashSet<>(change.values().keySet());
+        added.removeIf(key -> change.values().get(key) == null);
+        if (PluginTopicConfigs.filterNames(
+                        PluginTopicConfigs.of(calls.image(), change.topic()).keySet())
+                .containsAll(PluginTopicConfigs.filterNames(added))) {
+            return List.of();
+        }
+        send(change, true, "topic=" + change.topic() + " is not changed");
+        List<Integer> others =
+                calls.brokers().stream().filter(id -> id != brokerId).toList();
+        others.forEach(id -> new TopicConfigs(calls, id)
+                .send(
+                        change,
+                        true,
+                        "broker=" + id + " could not serve topic=" + change.topic()
+                                + "; bring the plugin there with plugin:enable NAME --cluster or plugin:rollout"));
+        return others;
+    }
+
+    private void send(TopicChange wanted, boolean isDryRun, String failed) {
+        List<AlterableConfig> changes = new ArrayList<>();
+        wanted.values()
+                .forEach((key, value) -> changes.add(new AlterableConfig()
+                        .setName(key)
+                        .setValue(Objects.toString(value, ""))
+                        .setConfigOperation((value == null ? OpType.DELETE : OpType.SET).id())));
         AlterConfigsResource resource = new AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())
-                .setResourceName(topic);
+                .setResourceName(wanted.topic());
         for (AlterableConfig change : changes) {
             if (change.value().getBytes(UTF_8).length > Short.MAX_VALUE) {
                 throw new IllegalArgumentException("the value of key=" + Printable.of(change.name())
@@ -141,8 +164,7 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
                 .data()
                 .responses()
                 .get(0);
-        BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + topic + " is not changed");
-        return Details.message("topic=" + topic + (isDryRun ? " would be changed" : " changed"));
+        BrokerCalls.require(result.errorCode(), result.errorMessage(), failed);
     }
 
     private List<DescribeConfigsResourceResult> describe(String topic) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
@@ -59,6 +60,24 @@ public record Topics(BrokerCalls calls) {
                     .with("id", topic.id())
                     .with("internal", Topic.isInternal(topic.name()));
         }
+        return calls.withNotes(table);
+    }
+
+    /** A row for each partition. */
+    public Table describe(String name) {
+        TopicImage topic = find(calls.image(), name, OptionalInt.empty());
+        Map<TopicPartition, Long> first = Offsets.first(calls, partitions(topic));
+        Map<TopicPartition, Long> end = Offsets.end(calls, partitions(topic));
+        Table table = new Table("PART=partition", "LEADER", "REPLICAS", "ISR", "FIRST=firstOffset", "END=endOffset")
+                .alignRight("FIRST", "END");
+        new TreeMap<>(topic.partitions())
+                .forEach((index, state) -> table.add(
+                        index,
+                        state.hasLeader() ? state.leader : null,
+                        Cell.list(IntStream.of(state.replicas).boxed().toList()),
+                        Cell.list(IntStream.of(state.isr).boxed().toList()),
+                        first.get(new TopicPartition(name, index)),
+                        end.get(new TopicPartition(name, index))));
         return calls.withNotes(table);
     }
 

@@ -43,6 +43,8 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
     private volatile ClientInformation clientInformation = ClientInformation.EMPTY;
     private volatile @Nullable CipherInformation cipher;
     private volatile short lastApiKey = -1;
+    private String clientId = ""; // others may see an earlier one
+
     private final ProgressTimeout progressTimeout = new ProgressTimeout(this);
     private volatile boolean closeOrdered;
     private volatile @Nullable ForceCompletable requestInFlight;
@@ -157,6 +159,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
                 state.isThrottled(),
                 throttledUntilNs,
                 lastApiKey,
+                clientId,
                 clientInformation);
     }
 
@@ -166,6 +169,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         requestInFlight = left.request();
         throttledUntilNs = left.throttledUntilNs();
         lastApiKey = left.lastApiKey();
+        clientId = left.clientId();
         clientInformation = left.client();
         cipher = parts.channel().metadata().cipherInformation();
         hasUnread = true;
@@ -328,6 +332,11 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
     @Override
     public void lastApi(short apiKey) {
         lastApiKey = apiKey;
+    }
+
+    @Override
+    public void clientId(String id) {
+        clientId = id.equals(clientId) ? clientId : id;
     }
 
     @Override

@@ -71,7 +71,8 @@ public final class RoleProcessors implements ConnectionControl {
                 traffic.bytesIn(),
                 traffic.bytesOut(),
                 millis(nowNs - traffic.acceptedNs()),
-                millis(nowNs - traffic.lastActiveNs()));
+                millis(nowNs - traffic.lastActiveNs()),
+                exchange.clientId());
     }
 
     private static long millis(long ns) {

@@ -1,4 +1,4 @@
-package io.gregor.shell;
+package io.gregor.shell.internal.gogo;
 
 import java.io.IOException;
 import java.util.Arrays;

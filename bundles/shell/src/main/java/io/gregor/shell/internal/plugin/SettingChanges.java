@@ -1,0 +1,14 @@
+package io.gregor.shell.internal.plugin;
+
+import io.gregor.shell.internal.Caller;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Changes settings for a plugin's command, and returns what to tell its user. Shared: any thread. */
+public interface SettingChanges {
+    /** See {@code CommandCall.changeTopic}. */
+    String changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun);
+
+    /** See {@code CommandCall.changeCluster}. */
+    String changeCluster(Caller caller, Map<String, @Nullable String> values, boolean isDryRun);
+}

@@ -1,0 +1,77 @@
+package io.gregor.shell.internal.plugin;
+
+import io.gregor.internal.plugin.Plugins;
+import io.gregor.shared.topics.PluginTopicConfigs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import org.apache.kafka.image.MetadataImage;
+
+/** A jar in {@code plugins/} of the distribution, which is off until it is copied to {@code deploy/}. Immutable. */
+public record ShippedPlugin(String name, Path jar, String symbolicName, String about) {
+    private static final String JAR = ".jar";
+
+    /** Those of a distribution, by name. */
+    public static List<ShippedPlugin> in(Path distribution) {
+        List<ShippedPlugin> all = new ArrayList<>();
+        Path folder = distribution.resolve("plugins");
+        try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(JAR)).sorted().toList()) {
+                try (JarFile jar = new JarFile(file.toFile(), false)) {
+                    Attributes headers = Objects.requireNonNullElseGet(jar.getManifest(), Manifest::new)
+                            .getMainAttributes();
+                    String name = String.valueOf(file.getFileName()).replace(JAR, "");
+                    all.add(new ShippedPlugin(
+                            name,
+                            file,
+                            Objects.toString(headers.getValue("Bundle-SymbolicName"), name),
+                            Objects.toString(headers.getValue("Bundle-Description"), "")));
+                }
+            }
+        } catch (IOException fault) {
+            throw new IllegalArgumentException(
+                    "folder=" + folder + " cannot be read: " + fault + "; unpack the release again", fault);
+        }
+        return all;
+    }
+
+    /** {@code off}, {@code on}, {@code outdated} if another jar of it is live, or the state of a version that is not live. */
+    public String state(List<Plugins.Plugin> deployed) {
+        return deployed.stream()
+                .filter(one -> one.name().equals(symbolicName) && one.state() != Plugins.State.LEAVING)
+                .min(Comparator.comparing(Plugins.Plugin::state))
+                .map(one -> one.state() != Plugins.State.LIVE
+                        ? one.state().name().toLowerCase(Locale.ROOT)
+                        : isIn(one.file()) ? "on" : "outdated")
+                .orElse("off");
+    }
+
+    private boolean isIn(Path file) {
+        try {
+            return Files.mismatch(file, jar) < 0;
+        } catch (IOException replacedMeanwhile) {
+            return false;
+        }
+    }
+
+    /** The topics that are not served without it. The names of its filters begin with its own. */
+    public List<String> guardedTopics(MetadataImage image) {
+        return PluginTopicConfigs.byTopic(image).entrySet().stream()
+                .filter(topic -> PluginTopicConfigs.filterNames(topic.getValue().keySet()).stream()
+                        .anyMatch(filter -> (filter + "-").startsWith(name + "-")))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+}

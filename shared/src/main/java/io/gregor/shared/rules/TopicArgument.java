@@ -1,0 +1,20 @@
+package io.gregor.shared.rules;
+
+import io.gregor.api.cluster.ClusterMetadata;
+import io.gregor.api.shell.CommandCall;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** The topic that a command names first. Immutable. */
+public final class TopicArgument {
+    private TopicArgument() {}
+
+    /** Checks the right first, so that nobody without it learns which topics exist. */
+    public static ClusterMetadata.Topic of(CommandCall call, AclOperation needed, ClusterMetadata metadata) {
+        String name = call.arguments().get(0);
+        call.require(needed, ResourceType.TOPIC, name);
+        return metadata.topic(name)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no topic=" + name + ", topic:list shows all and topic:create makes one"));
+    }
+}

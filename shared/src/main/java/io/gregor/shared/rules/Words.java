@@ -1,0 +1,27 @@
+package io.gregor.shared.rules;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The constants of an enum as users type them: {@code dead-letter} for DEAD_LETTER. Immutable. */
+public final class Words {
+    private Words() {}
+
+    public static String of(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static <E extends Enum<E>> List<String> all(Class<E> type) {
+        return Stream.of(type.getEnumConstants()).map(Words::of).toList();
+    }
+
+    /** Throws an IllegalArgumentException that names {@code key} and the choices. */
+    public static <E extends Enum<E>> E parse(Class<E> type, String key, String word) {
+        int place = all(type).indexOf(word);
+        if (place < 0) {
+            throw new IllegalArgumentException(key + "=" + word + " must be one of " + String.join(", ", all(type)));
+        }
+        return type.getEnumConstants()[place];
+    }
+}
