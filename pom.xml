@@ -51,6 +51,9 @@
     <module>bundles/http</module>
     <module>bundles/prometheus</module>
     <module>bundles/console</module>
+    <module>bundles/contracts</module>
+    <module>bundles/guardrails</module>
+    <module>bundles/transforms</module>
     <module>bundles/example-echo</module>
     <module>bundles/example-masking</module>
     <module>bundles/example-audit</module>

@@ -331,6 +331,24 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>contracts</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>guardrails</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>transforms</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>example-echo</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

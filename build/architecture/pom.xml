@@ -193,6 +193,24 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>contracts</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>guardrails</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>transforms</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>example-echo</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

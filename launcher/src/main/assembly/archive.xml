@@ -23,6 +23,7 @@
         <include>deploy/README</include>
         <include>examples/**</include>
         <include>lib/**</include>
+        <include>plugins/**</include>
         <include>tools/**</include>
         <include>docs/**</include>
         <include>licenses/**</include>

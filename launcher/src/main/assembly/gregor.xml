@@ -73,6 +73,22 @@
         <include>*/**/NOTICE*</include>
       </includes>
     </fileSet>
+    <fileSet>
+      <directory>../bundles/contracts/target/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <includes>
+        <include>*/**/*LICENSE*</include>
+        <include>*/**/NOTICE*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../bundles/transforms/target/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <includes>
+        <include>*/**/*LICENSE*</include>
+        <include>*/**/NOTICE*</include>
+      </includes>
+    </fileSet>
   </fileSets>
 
   <dependencySets>
@@ -231,6 +247,18 @@
         <include>io.gregor:console</include>
       </includes>
     </dependencySet>
+    <!-- Off until plugin:enable copies one to deploy/. -->
+    <dependencySet>
+      <outputDirectory>plugins</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <outputFileNameMapping>${artifact.artifactId}.jar</outputFileNameMapping>
+      <includes>
+        <include>io.gregor:contracts</include>
+        <include>io.gregor:guardrails</include>
+        <include>io.gregor:transforms</include>
+      </includes>
+    </dependencySet>
+
     <!-- Not started: to be copied to deploy/, and to be read. -->
     <dependencySet>
       <outputDirectory>examples</outputDirectory>

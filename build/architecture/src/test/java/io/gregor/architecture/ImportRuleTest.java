@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bundle imports engine, api, internal-api, its copy of shared, libraries and itself; never another bundle of ours. */
 class ImportRuleTest {
@@ -50,7 +51,9 @@ class ImportRuleTest {
         for (String bundle : API_BUNDLES) {
             jars.add(new JarFile(jar(BUNDLES.resolve(bundle)).toFile()));
         }
-        product = new ClassFileImporter().importJars(jars);
+        product = new ClassFileImporter()
+                .withImportOption(location -> location.contains("!/io/gregor/"))
+                .importJars(jars);
     }
 
     static List<String> bundles() throws IOException {
@@ -103,6 +106,23 @@ class ImportRuleTest {
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(INTERNAL_API, ENGINE, SHARED))
                 .check(product);
+    }
+
+    /** What these lack, strangers lack too. The manifest also covers their copies of shared helpers. */
+    @ParameterizedTest
+    @ValueSource(strings = {"contracts", "guardrails", "transforms"})
+    void shippedPluginsImportOnlyThePublicApi(String bundle) throws IOException {
+        noClasses()
+                .that()
+                .resideInAnyPackage(packageOf(bundle) + "..", "io.gregor.shared.rules")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(INTERNAL_API, ENGINE))
+                .check(product);
+        try (JarFile jar = new JarFile(jar(BUNDLES.resolve(bundle)).toFile())) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("Import-Package"))
+                    .contains("io.gregor.api")
+                    .doesNotContainPattern("io\\.gregor\\.(?!api)");
+        }
     }
 
     @Test

@@ -1,0 +1,321 @@
+package io.gregor.contracts;
+
+import io.gregor.api.cluster.ClusterAdmin;
+import io.gregor.api.cluster.ClusterMetadata;
+import io.gregor.api.cluster.Topics;
+import io.gregor.api.shell.CommandCall;
+import io.gregor.api.shell.CommandProvider;
+import io.gregor.api.shell.Panel;
+import io.gregor.api.shell.Rows;
+import io.gregor.api.shell.ShellCommand;
+import io.gregor.api.shell.ShellCommand.Access;
+import io.gregor.contracts.Contracts.Verdict;
+import io.gregor.shared.rules.Tally;
+import io.gregor.shared.rules.TopicArgument;
+import io.gregor.shared.rules.Words;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** The commands {@code contract:*} and their panels. Shared: any thread. */
+@Component
+public final class ContractCommands implements CommandProvider {
+    private static final String TOPIC = "TOPIC: a topic that exists";
+    private static final String DRY_RUN = "[--dry-run]: checks the change without applying it";
+
+    private final Contracts contracts;
+    private final ClusterMetadata metadata;
+    private final Topics topics;
+    private final ClusterAdmin cluster;
+
+    @Activate
+    public ContractCommands(
+            @Reference Contracts contracts,
+            @Reference ClusterMetadata metadata,
+            @Reference Topics topics,
+            @Reference ClusterAdmin cluster) {
+        this.contracts = contracts;
+        this.metadata = metadata;
+        this.topics = topics;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public List<String> suggest(String command, String argument) {
+        return argument.equals("--mode") ? Words.all(Mode.class) : List.of();
+    }
+
+    @ShellCommand(
+            name = "contract:set",
+            help = "gives a topic a contract, or changes the named parts of it",
+            example = "contract:set orders --json-schema /etc/order.json --rule 'value.amount > 0' --mode reject",
+            console = Access.LOGIN,
+            arguments = {
+                TOPIC,
+                "[--mode MODE]: observe, reject or dead-letter; a new contract observes",
+                ContractOptions.RULE,
+                ContractOptions.SUBJECT,
+                ContractOptions.JSON_SCHEMA,
+                ContractOptions.AVRO,
+                ContractOptions.PROTOBUF,
+                ContractOptions.MESSAGE,
+                ContractOptions.KEY,
+                "[--dead-letter-topic NAME]: is created if it is missing; default: TOPIC.dead-letters",
+                "[--force]: even if a broker lacks the plugin, or is Kafka's",
+                DRY_RUN
+            })
+    public String set(CommandCall call) throws InterruptedException, ExecutionException {
+        String topic = topic(call, AclOperation.ALTER_CONFIGS).name();
+        Map<String, @Nullable String> changes = ContractOptions.changes(call);
+        AbstractConfig settings = ContractOptions.applied(stored(topic), changes);
+        Contract contract = contracts.compiled(settings).get();
+        Part part = call.has("--key") ? contract.key() : contract.value();
+        if (call.has("--subject")
+                && part.isRequired()
+                && contracts.client().latest(part.subject()).get().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "subject=" + part.subject() + " is not in the registry; register a schema for it first");
+        }
+        Map<String, String> force = call.has("--force") ? Map.of("gregor.force", "true") : Map.of();
+        changes.putAll(force);
+        changes.put(ContractKeys.MODE, Words.of(contract.mode()));
+        String target = ContractKeys.deadLetterTopic(topic, settings);
+        if (contract.mode() == Mode.DEAD_LETTER && metadata.topic(target).isEmpty()) {
+            createForLetters(call, topic, target, force);
+        }
+        return "mode=" + Words.of(contract.mode()) + ": " + call.changeTopic(topic, changes);
+    }
+
+    /** It has the replicas of its source, and room for a record that was compressed. */
+    private void createForLetters(CommandCall call, String source, String name, Map<String, String> force)
+            throws InterruptedException, ExecutionException {
+        if (!call.isAllowed(AclOperation.CREATE, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
+            call.require(AclOperation.CREATE, ResourceType.TOPIC, name);
+        }
+        ClusterMetadata.Topic like = metadata.topic(source).orElseThrow();
+        Map<String, String> settings = new HashMap<>(like.settings());
+        settings.keySet().retainAll(Set.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, TopicConfig.RETENTION_MS_CONFIG));
+        settings.putAll(Map.of(
+                DeadLetterGuard.OF,
+                source,
+                TopicConfig.CLEANUP_POLICY_CONFIG,
+                "delete",
+                TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
+                Long.toString(DeadLetters.MAX_BYTES)));
+        settings.putAll(force);
+        ClusterMetadata.Partition first = like.partitions().get(0);
+        cluster.admin()
+                .createTopics(
+                        List.of(new NewTopic(name, 1, (short) (first.replicas().size()
+                                        - first.removing().size()))
+                                .configs(settings)),
+                        new CreateTopicsOptions().validateOnly(call.has("--dry-run")))
+                .all()
+                .get();
+        call.progress("topic=" + name + (call.has("--dry-run") ? " would be created" : " created"));
+    }
+
+    @ShellCommand(
+            name = "contract:unset",
+            help = "removes a topic's contract; its dead letters stay",
+            example = "contract:unset orders",
+            console = Access.LOGIN,
+            arguments = {TOPIC, DRY_RUN})
+    public String unset(CommandCall call) {
+        String topic = topic(call, AclOperation.ALTER_CONFIGS).name();
+        Map<String, @Nullable String> none = new HashMap<>();
+        present(topic).originals().keySet().stream()
+                .filter(key -> key.startsWith(ContractKeys.PREFIX))
+                .forEach(key -> none.put(key, null));
+        return call.changeTopic(topic, none);
+    }
+
+    @ShellCommand(
+            name = "contract:list",
+            help = "the contracts, and how many records have passed or broken each",
+            readOnly = true,
+            console = Access.LOGIN)
+    @Panel(
+            title = "Contracts",
+            rates = {"passed", "violating"},
+            buttons = {"contract:set", "contract:unset"})
+    public Rows list(CommandCall call) {
+        Rows rows = new Rows("TOPIC", "MODE", "KEY", "VALUE", "RULES", "PASSED", "VIOLATING", "UNCHECKED");
+        Map<String, List<Tally.Row>> counts = contracts.tally().rows(rows::note).stream()
+                .collect(Collectors.groupingBy(row -> row.who().subject()));
+        for (String topic : new TreeSet<>(metadata.topicNames())) {
+            List<Tally.Row> own = counts.getOrDefault(topic, List.of());
+            visible(call, topic)
+                    .ifPresent(settings -> rows.add(
+                            topic,
+                            settings.getString(ContractKeys.MODE),
+                            schema(ContractKeys.KEY, settings),
+                            schema(ContractKeys.VALUE, settings),
+                            ContractKeys.rules(settings),
+                            sum(own, Verdict.PASSED),
+                            sum(own, Verdict.VIOLATING),
+                            sum(own, Verdict.UNCHECKED)));
+        }
+        return rows;
+    }
+
+    @ShellCommand(
+            name = "contract:offenders",
+            help = "the clients that break contracts, each with its last violation",
+            readOnly = true,
+            console = Access.LOGIN)
+    @Panel(title = "Who breaks contracts", bars = "violating")
+    public Rows offenders(CommandCall call) {
+        return clients(row -> sum(List.of(row), Verdict.VIOLATING) > 0
+                && visible(call, row.who().subject()).isPresent());
+    }
+
+    @ShellCommand(
+            name = "contract:show",
+            help = "a topic's contract, and who keeps or breaks it",
+            example = "contract:show orders",
+            readOnly = true,
+            console = Access.LOGIN,
+            arguments = TOPIC)
+    public Map<String, @Nullable Object> show(CommandCall call) {
+        String topic = topic(call, AclOperation.DESCRIBE_CONFIGS).name();
+        AbstractConfig settings = present(topic);
+        Map<String, @Nullable Object> shown = new LinkedHashMap<>();
+        shown.put("topic", topic);
+        shown.put("mode", settings.getString(ContractKeys.MODE));
+        Stream.of(ContractKeys.KEY, ContractKeys.VALUE).forEach(part -> shown.put(part, schema(part, settings)));
+        shown.put("rules", ContractKeys.rules(settings));
+        shown.put(
+                "deadLetters",
+                ContractKeys.mode(settings) == Mode.DEAD_LETTER ? ContractKeys.deadLetterTopic(topic, settings) : null);
+        shown.put("clients", clients(row -> row.who().subject().equals(topic)));
+        return shown;
+    }
+
+    @ShellCommand(
+            name = "contract:test",
+            help = "runs a topic's contract, with the named changes, over the records that are there",
+            example = "contract:test orders --rule 'value.amount > 0'",
+            readOnly = true,
+            console = Access.LOGIN,
+            arguments = {
+                TOPIC,
+                ContractOptions.RULE,
+                ContractOptions.SUBJECT,
+                ContractOptions.JSON_SCHEMA,
+                ContractOptions.AVRO,
+                ContractOptions.PROTOBUF,
+                ContractOptions.MESSAGE,
+                ContractOptions.KEY,
+                "[--last N]: only the last N offsets of each partition"
+            })
+    public Map<String, Object> test(CommandCall call) throws InterruptedException, ExecutionException {
+        ClusterMetadata.Topic topic = topic(call, AclOperation.DESCRIBE_CONFIGS);
+        call.require(AclOperation.READ, ResourceType.TOPIC, topic.name());
+        Map<String, @Nullable String> changes = ContractOptions.changes(call);
+        if (!changes.isEmpty()) {
+            call.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic.name());
+        }
+        Contract contract = contracts
+                .compiled(ContractOptions.applied(stored(topic.name()), changes))
+                .get();
+        Map<TopicPartition, Long> starts = offsets(topic, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = offsets(topic, OffsetSpec.latest());
+        call.option("--last").ifPresent(last -> {
+            if (!last.matches("\\d{1,18}")) {
+                throw new IllegalArgumentException("last=" + last + " must be a number");
+            }
+            ends.forEach((partition, end) -> starts.merge(partition, end - Long.parseLong(last), Math::max));
+        });
+        return new StoredRecordsCheck(contract, contracts, starts, ends).run(call, topics, topic.name());
+    }
+
+    private Map<TopicPartition, Long> offsets(ClusterMetadata.Topic topic, OffsetSpec which)
+            throws InterruptedException, ExecutionException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        cluster.admin()
+                .listOffsets(
+                        topic.partitions().stream()
+                                .collect(Collectors.toMap(
+                                        one -> new TopicPartition(topic.name(), one.index()), one -> which)),
+                        new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                .all()
+                .get()
+                .forEach((partition, found) -> offsets.put(partition, found.offset()));
+        return offsets;
+    }
+
+    private Rows clients(Predicate<Tally.Row> isShown) {
+        Rows rows = new Rows("TOPIC", "PRINCIPAL", "CLIENT-ID", "PASSED", "VIOLATING", "LAST=lastAtMs", "EXAMPLE");
+        contracts.tally().rows(rows::note).stream()
+                .filter(isShown)
+                .forEach(row -> rows.add(
+                        row.who().subject(),
+                        row.who().principal(),
+                        row.who().clientId(),
+                        sum(List.of(row), Verdict.PASSED),
+                        sum(List.of(row), Verdict.VIOLATING),
+                        row.example().isEmpty() ? null : Instant.ofEpochMilli(row.exampleAtMs()),
+                        row.example()));
+        return rows;
+    }
+
+    private static long sum(List<Tally.Row> rows, Verdict verdict) {
+        return rows.stream()
+                .mapToLong(row -> row.counts().get(Tally.column(verdict)))
+                .sum();
+    }
+
+    private static @Nullable String schema(String part, AbstractConfig settings) {
+        String subject = settings.getString(ContractKeys.of(part, "subject"));
+        if (!subject.isEmpty()) {
+            return "subject " + subject;
+        }
+        return settings.getString(ContractKeys.of(part, "schema")).isEmpty()
+                ? null
+                : settings.getString(ContractKeys.of(part, "format")) + " schema";
+    }
+
+    private ClusterMetadata.Topic topic(CommandCall call, AclOperation needed) {
+        return TopicArgument.of(call, needed, metadata);
+    }
+
+    private Optional<AbstractConfig> stored(String topic) {
+        return metadata.settings(topic, ContractKeys.DEFINITION);
+    }
+
+    private Optional<AbstractConfig> visible(CommandCall call, String topic) {
+        return stored(topic)
+                .filter(settings -> call.isAllowed(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic));
+    }
+
+    private AbstractConfig present(String topic) {
+        return stored(topic)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("topic=" + topic + " has no contract; contract:set gives it one"));
+    }
+}

@@ -1,0 +1,24 @@
+package io.gregor.contracts.format;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** The fields at the top of a key or value that somebody reads after the check. Building the others would cost most of it. Immutable. */
+public record Wanted(boolean isAll, Set<String> fields) {
+    public static final Wanted NOTHING = new Wanted(false, Set.of());
+    public static final Wanted ALL = new Wanted(true, Set.of());
+
+    public boolean isNothing() {
+        return !isAll && fields.isEmpty();
+    }
+
+    boolean has(String field) {
+        return isAll || fields.contains(field);
+    }
+
+    public Wanted and(Wanted other) {
+        Set<String> both = new HashSet<>(fields);
+        both.addAll(other.fields);
+        return new Wanted(isAll || other.isAll, both);
+    }
+}

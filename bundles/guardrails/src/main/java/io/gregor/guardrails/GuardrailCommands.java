@@ -1,0 +1,191 @@
+package io.gregor.guardrails;
+
+import io.gregor.api.shell.CommandCall;
+import io.gregor.api.shell.CommandProvider;
+import io.gregor.api.shell.Panel;
+import io.gregor.api.shell.Rows;
+import io.gregor.api.shell.ShellCommand;
+import io.gregor.api.shell.ShellCommand.Access;
+import io.gregor.guardrails.Guardrails.Cost;
+import io.gregor.shared.rules.RuleJson;
+import io.gregor.shared.rules.Tally;
+import io.gregor.shared.rules.Words;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** The commands {@code guardrail:*} and {@code client:top}, and their panels. Shared: any thread. */
+@Component
+public final class GuardrailCommands implements CommandProvider {
+    private static final String RULE = "RULE: the name of the rule";
+    private static final String DRY_RUN = "[--dry-run]: checks the change without applying it";
+    private static final List<Check> SOUND =
+            List.of(Check.PRODUCERS, Check.JOINS, Check.COMMITS, Check.CONNECTIONS, Check.ACKS_ALL, Check.PARTITIONS);
+
+    private final Guardrails guardrails;
+
+    @Activate
+    public GuardrailCommands(@Reference Guardrails guardrails) {
+        this.guardrails = guardrails;
+    }
+
+    @Override
+    public List<String> suggest(String command, String argument) {
+        return switch (argument) {
+            case "RULE" -> guardrails.rules().stream().map(rule -> rule.name).toList();
+            case "CHECK" -> Stream.of(Check.values()).map(Check::example).toList();
+            case "--mode" -> Words.all(Guardrail.Mode.class);
+            default -> List.of();
+        };
+    }
+
+    @ShellCommand(
+            name = "guardrail:set",
+            help = "sets a rule for clients on all brokers; without a check, changes the named parts of it",
+            example = "guardrail:set durable acks-all --topic orders --mode refuse",
+            console = Access.ALTER_CONFIGS,
+            arguments = {
+                RULE,
+                "[CHECK]: producers=60/m, joins=60/m, commits=100/s, connections=20/s, min-version=3.0, acks-all, compressed, no-delete,"
+                        + " partitions=1..100, replicas=3.., retention=1h..30d or name=REGEX",
+                "[--mode MODE]: observe, throttle or refuse; default: observe",
+                "[--principal PRINCIPAL]...: only these; each name may end in *",
+                "[--except PRINCIPAL]...: not these",
+                "[--client ID]...: only these client ids",
+                "[--software NAME]...: only these, as in connection:list",
+                "[--topic TOPIC]...: only these topics",
+                DRY_RUN
+            })
+    public String set(CommandCall call) {
+        List<String> words = call.arguments();
+        RuleJson before = words.size() > 1 ? RuleJson.EMPTY.with("check", words.subList(1, 2)) : named(call).json;
+        Guardrail rule = new Guardrail(
+                words.get(0), before.with("mode", call.options("--mode")).withOptions(call, Guardrail.SELECTORS));
+        return "rule=" + rule.name + " mode=" + Words.of(rule.mode) + ": "
+                + call.changeCluster(Map.of(Guardrail.PREFIX + rule.name, rule.json.toString()));
+    }
+
+    @ShellCommand(
+            name = "guardrail:observe",
+            help = "observes a small set of sound rules; those that exist stay as they are",
+            console = Access.ALTER_CONFIGS,
+            arguments = DRY_RUN)
+    public String observe(CommandCall call) {
+        List<Check> missing = SOUND.stream()
+                .filter(check -> guardrails.find(Words.of(check)).isEmpty())
+                .toList();
+        Map<String, @Nullable String> values = new TreeMap<>();
+        missing.forEach(check -> values.put(
+                Guardrail.PREFIX + Words.of(check),
+                RuleJson.EMPTY.with("check", List.of(check.example())).toString()));
+        return missing.isEmpty()
+                ? "the rules exist; guardrail:hits shows whom they hit"
+                : missing.stream().map(Check::example).collect(Collectors.joining(" ")) + ": "
+                        + call.changeCluster(values);
+    }
+
+    @ShellCommand(
+            name = "guardrail:unset",
+            help = "deletes a rule",
+            example = "guardrail:unset durable",
+            console = Access.ALTER_CONFIGS,
+            arguments = {RULE, DRY_RUN})
+    public String unset(CommandCall call) {
+        return call.changeCluster(Collections.singletonMap(Guardrail.PREFIX + named(call).name, null));
+    }
+
+    private Guardrail named(CommandCall call) {
+        String name = call.arguments().get(0);
+        return guardrails
+                .find(name)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no rule=" + name + "; guardrail:list shows all, and a new one needs a check"));
+    }
+
+    @ShellCommand(
+            name = "guardrail:list",
+            help = "the rules for clients, and how many requests each has hit",
+            readOnly = true,
+            console = Access.DESCRIBE_CONFIGS)
+    @Panel(
+            title = "Guard rails",
+            rates = "hits",
+            buttons = {"guardrail:observe", "guardrail:set", "guardrail:unset"})
+    public Rows list(CommandCall call) {
+        Rows rows = new Rows("RULE", "CHECK", "MODE", "FOR", "HITS");
+        Map<String, Long> hits = guardrails.hits.sums(0, rows::note);
+        guardrails
+                .rules()
+                .forEach(rule -> rows.add(
+                        rule.name,
+                        rule.toString(),
+                        Words.of(rule.mode),
+                        rule.json.describe(Guardrail.SELECTORS),
+                        hits.getOrDefault(rule.name, 0L)));
+        return rows;
+    }
+
+    @ShellCommand(
+            name = "guardrail:hits",
+            help = "the clients that each rule hits, or would hit, with an example",
+            readOnly = true,
+            console = Access.DESCRIBE_CONFIGS)
+    @Panel(title = "Whom the guard rails hit", bars = "hits")
+    public Rows hits(CommandCall call) {
+        Rows rows = new Rows("RULE", "PRINCIPAL", "CLIENT-ID", "HITS", "LAST=lastAtMs", "TOPIC", "EXAMPLE");
+        for (Tally.Row row : guardrails.hits.rows(rows::note)) {
+            String[] example = (row.example() + " ").split(" ", 2);
+            if (guardrails.find(row.who().subject()).isPresent()) {
+                rows.add(
+                        row.who().subject(),
+                        row.who().principal(),
+                        row.who().clientId(),
+                        row.counts().get(0),
+                        Instant.ofEpochMilli(row.exampleAtMs()),
+                        example[0].isEmpty() ? null : example[0],
+                        example[1].strip());
+            }
+        }
+        return rows;
+    }
+
+    @ShellCommand(
+            name = "client:top",
+            help = "who costs what on all brokers: requests and bytes a second now, and totals",
+            example = "client:top --sort -producers --top 5",
+            readOnly = true,
+            console = Access.DESCRIBE)
+    @Panel(title = "Who costs what", bars = "requestsPerSecond")
+    public Rows top(CommandCall call) {
+        Rows rows = new Rows(
+                "PRINCIPAL",
+                "CLIENT-ID",
+                "RATE=requestsPerSecond",
+                "IN=inPerSecondBytes",
+                "OUT=outPerSecondBytes",
+                "REQUESTS",
+                "PRODUCERS",
+                "JOINS",
+                "COMMITS",
+                "CONNECTIONS");
+        for (Tally.Row row : guardrails.costs.rows(rows::note)) {
+            List<Object> cells =
+                    new ArrayList<>(List.of(row.who().principal(), row.who().clientId()));
+            Stream.of(Cost.REQUESTS, Cost.BYTES_IN, Cost.BYTES_OUT)
+                    .forEach(cost -> cells.add(row.perSecond().get(Tally.column(cost))));
+            Stream.of(Cost.REQUESTS, Cost.PRODUCERS, Cost.JOINS, Cost.COMMITS, Cost.CONNECTIONS)
+                    .forEach(cost -> cells.add(row.counts().get(Tally.column(cost))));
+            rows.add(cells.toArray());
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,53 @@
+package io.gregor.transforms;
+
+import io.gregor.shared.rules.RuleJson;
+import io.gregor.shared.rules.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+
+/** When rules apply. Each direction has a filter and a key of its own, so that the other one costs a topic nothing. */
+enum Direction {
+    READ,
+    WRITE;
+
+    private static final int MAX_RULES = 20;
+
+    String key() {
+        return "filter.transforms-" + Words.of(this) + ".rules";
+    }
+
+    ConfigDef definition() {
+        return new ConfigDef()
+                .define(
+                        key(),
+                        ConfigDef.Type.STRING,
+                        "{}",
+                        ConfigDef.Importance.HIGH,
+                        "The rules on " + Words.of(this) + " by name, in JSON; the commands transform:* edit them.");
+    }
+
+    /**
+     * The rules in the order in which they were made. Those that hide come first, so that they see a field before it is masked.
+     *
+     * @throws ConfigException if one is wrong
+     */
+    List<Transform> rules(AbstractConfig settings) {
+        List<Transform> rules = new ArrayList<>();
+        try {
+            RuleJson.parse(settings.getString(key()))
+                    .fields()
+                    .forEachEntry((name, rule) -> rules.add(Transform.of(name, RuleJson.of(rule), this)));
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigException("key=" + key() + ": " + wrong.getMessage());
+        }
+        if (rules.size() > MAX_RULES) {
+            throw new ConfigException("key=" + key() + " must have at most " + MAX_RULES + " rules");
+        }
+        rules.sort(Comparator.comparing(rule -> !(rule.action() instanceof Hide)));
+        return List.copyOf(rules);
+    }
+}

@@ -1,0 +1,54 @@
+package io.gregor.transforms;
+
+import io.gregor.api.TopicSettings;
+import io.gregor.api.records.FiltersRecords;
+import io.gregor.api.records.RecordFilter;
+import io.gregor.api.records.WrittenRecords;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Changes records before they are stored. One that a rule cannot read is refused. It runs before a contract, which thus
+ * checks what is stored, and makes no dead letter of what should have been masked. Immutable.
+ */
+@Component(property = "service.ranking:Integer=10")
+@FiltersRecords(
+        filter_name = "transforms-write",
+        filter_time_ms = Transforms.LIMIT_MS,
+        filter_limit_ms = Transforms.LIMIT_MS,
+        filter_allocated_bytes = Transforms.LIMIT_BYTES)
+public final class WriteFilter implements RecordFilter, TopicSettings {
+    private final Transforms transforms;
+
+    @Activate
+    public WriteFilter(@Reference Transforms transforms) {
+        this.transforms = transforms;
+    }
+
+    @Override
+    public void filterWrite(WrittenRecords records) {
+        transforms.apply(
+                Direction.WRITE,
+                records,
+                records.isTransactional()
+                        ? record -> records.refuse(
+                                record, "a transform drops this record, which it cannot in a transaction")
+                        : records::drop,
+                (record, rule) -> records.refuse(
+                        record,
+                        "record " + record.offset() + " must be JSON of the form that transform=" + rule + " needs"));
+    }
+
+    @Override
+    public ConfigDef topicSettings() {
+        return Direction.WRITE.definition();
+    }
+
+    @Override
+    public void checkTopic(String topic, AbstractConfig proposed) {
+        Direction.WRITE.rules(proposed);
+    }
+}
