@@ -279,6 +279,76 @@ test('the cluster shows its node, a group with lag and a script as its name, and
   assert.equal(await page.locator('main script, main img').count(), 0);
 });
 
+test('a contract is enabled, names the client that breaks it, and rejects until that is undone', async () => {
+  await goTo('Plugins');
+  await press(panel('In the box').getByRole('row').filter({hasText: 'contracts'}), 'Enable');
+  await apply('rolled out');
+  await press(panel('Contracts'), 'Set');
+  await dialog().getByLabel('TOPIC', {exact: true}).fill('orders');
+  await dialog().getByLabel('--rule').fill('value.amount > 0');
+  await apply('mode=observe');
+  kcat('{"amount":12.5,"card":"4111"}\n'.repeat(5), '-P', '-t', 'orders', '-X', 'client.id=shop');
+  kcat('{"amount":-1}\n', '-P', '-t', 'orders', '-X', `client.id=${SCRIPT}`);
+  await sees(panel('Who breaks contracts').getByRole('row').filter({hasText: SCRIPT}), 'field=value.amount rule=value.amount > 0');
+  await look('contracts');
+
+  await node.shell('contract:set orders --mode reject');
+  assert.throws(() => kcat('{"amount":-2}\n', '-P', '-t', 'orders'), {status: 1});
+  await goTo('Changes');
+  await press(panel('What changed').getByRole('row').filter({hasText: 'observe → reject'}), 'Undo');
+  await apply('topic=orders changed');
+  kcat('{"amount":-3}\n', '-P', '-t', 'orders');
+});
+
+test('a topic shows new records, masked, with their markup as text, and takes a setting', async () => {
+  await node.shell('plugin:enable transforms');
+  await node.shell('transform:set orders cards --mask card');
+  await goTo('Topics');
+  await sees(panel('Topics'), 'transforms-read');
+  await look('topics');
+  await goTo('orders');
+  await sees(panel('Newest records'), '"card":"***"');
+  kcat(JSON.stringify({amount: 1, note: SCRIPT}) + '\n', '-P', '-t', 'orders', '-k', SCRIPT, '-H', `<b>=${SCRIPT}`);
+  await sees(panel('Newest records'), `"note":"${SCRIPT}"`);
+  await press(panel('Settings'), 'Set a value');
+  await dialog().getByLabel('Key').fill('retention.ms');
+  await dialog().getByLabel('Value').fill('86400000');
+  await apply('topic=orders changed');
+  await sees(panel('Settings'), '86400000');
+  await look('topic');
+  assert.equal(await page.locator('main script, main img').count(), 0);
+  assert.equal(await page.getByText('4111').count(), 0);
+});
+
+test('a group with markup as its name shows its lag, and is reset after a dry run', async () => {
+  await goTo('Groups');
+  await look('groups');
+  await goTo(SCRIPT);
+  await sees(panel('Members'), 'It has no member.');
+  await press(panel('Lag'), 'Reset offsets');
+  await dialog().getByLabel('To', {exact: true}).fill('latest');
+  await press(dialog(), 'Dry run');
+  await sees(dialog(), '2 → 13');
+  await sees(panel('Lag').locator('[data-title=Lag]'), /^11$/);
+  await look('group');
+  await apply('are reset');
+  await sees(panel('Lag').locator('[data-title=Lag]'), /^0$/);
+  assert.equal(await page.locator('main script, main img').count(), 0);
+});
+
+test('guard rails show who costs what, and whom they would hit', async () => {
+  await node.shell('plugin:disable contracts --force');
+  await node.shell('plugin:enable guardrails');
+  await goTo('Plugins');
+  await press(panel('Guard rails'), 'Observe');
+  await apply('changed on all nodes');
+  kcat('1\n', '-P', '-t', 'clicks', '-X', 'acks=1', '-X', 'client.id=<i>careless</i>');
+  await sees(panel('Whom the guard rails hit').getByRole('row').filter({hasText: '<i>careless</i>'}), 'acks=1');
+  await sees(panel('Who costs what'), '<i>careless</i>');
+  await look('guardrails');
+  await node.shell('plugin:disable guardrails');
+});
+
 test('the curves have the history of the node, with a mark for each change', async () => {
   await goTo('Requests');
   await page.locator('.mark[title*="num.network.threads"]').first().waitFor();

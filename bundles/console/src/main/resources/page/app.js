@@ -5,13 +5,15 @@ import {h} from './dom.js';
 import changes from './pages/changes.js';
 import cluster from './pages/cluster.js';
 import connections from './pages/connections.js';
+import groups from './pages/groups.js';
 import login from './pages/login.js';
 import plugins from './pages/plugins.js';
 import requests from './pages/requests.js';
+import topics from './pages/topics.js';
 import {badge} from './parts.js';
 import {View} from './view.js';
 
-const PAGES = new Map(Object.entries({requests, connections, changes, plugins, cluster}));
+const PAGES = new Map(Object.entries({requests, connections, changes, plugins, cluster, topics, groups}));
 const STATUS_MS = 10_000;
 const THEME = 'gregor.theme';
 
@@ -25,7 +27,7 @@ const capital = name => name[0].toUpperCase() + name.slice(1);
 
 function place() {
   const [name, detail] = location.hash.slice(1).split('/');
-  return PAGES.has(name) ? {name, detail} : {name: 'requests'};
+  return PAGES.has(name) ? {name, detail: detail && new URLSearchParams('=' + detail).get('')} : {name: 'requests'};
 }
 
 async function enter(proof) {

@@ -17,11 +17,14 @@ export function pluginPanels(view) {
   view.poll({}, LIST_MS, async () => {
     const before = shown;
     const {panels} = await refresh();
-    shown = new Map(panels.map(one => [JSON.stringify(one), before.get(JSON.stringify(one)) ?? open(view, one)]));
+    shown = new Map(panels.toSorted(inOrder).map(one => [JSON.stringify(one), before.get(JSON.stringify(one)) ?? open(view, one)]));
     before.forEach(({source}, key) => (source.isEnded = !shown.has(key)));
   });
   return () => [...shown.values()].map(one => one.draw());
 }
+
+/** A plugin's panels stay together, and those with curves come first. */
+const inOrder = (a, b) => a.command.split(':')[0].localeCompare(b.command.split(':')[0]) || b.rates.length - a.rates.length;
 
 function open(view, {command, title, bars, rates, buttons}) {
   const source = {words: [command]};

@@ -5,9 +5,9 @@ import {commandLine, count} from './format.js';
 
 const ROWS = 100;
 const TONES = {
-  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'in', 'Stable'],
+  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'in', 'on', 'Stable'],
   bad: ['broken', 'failed', 'refused', 'fenced', 'unreachable', 'offline', 'under-min-isr', 'expired', 'out'],
-  warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'unknown', 'leaving'],
+  warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'unknown', 'leaving', 'outdated'],
   accent: ['trial', 'reassigning'],
 };
 
@@ -19,6 +19,24 @@ export const bar = (ratio, tone) =>
   h('span.bar', {class: tone}, h('span', {style: {width: `${Math.min(1, ratio || 0) * 100}%`}}));
 
 export const empty = text => h('p.empty', text);
+
+/** Leads to the page of a topic or group. */
+export const link = (page, name) => h('a.name', {href: `#${page}/${encodeURIComponent(name)}`}, name);
+
+export const crumbs = (page, name) => h('h2.crumbs', h('a.name', {href: '#' + page}, `All ${page}`), ' / ', name);
+
+/** A search field, and a function that keeps the rows whose text has what was typed. */
+export function filtered(view, textOf) {
+  let typed = '';
+  const oninput = event => {
+    typed = event.target.value.toLowerCase();
+    view.redraw();
+  };
+  return {
+    input: () => h('input', {id: 'filter', type: 'search', placeholder: 'Filter', 'aria-label': 'Filter', oninput}),
+    fitting: rows => rows.filter(row => textOf(row).toLowerCase().includes(typed)),
+  };
+}
 
 /** A box with a title and the command that fills it. `draw` gets the result once there is one. */
 export function panel(title, source, draw, ...tools) {

@@ -52,7 +52,9 @@ const unsetValue = () => commandButton('Unset a value', {
   words: ({key, scope}) => scoped(['config:unset', key], scope),
 });
 
-const canUndo = row => row.ofSettings && !row.id.includes('@') && row.result.startsWith('applied') && !row.result.includes('taken back by');
+const isOfTopic = row => row.changes.some(one => one.key.startsWith('topic/'));
+
+const canUndo = row => (row.ofSettings || isOfTopic(row)) && !row.id.includes('@') && row.result.startsWith('applied') && !row.result.includes('taken back by');
 
 function result(row) {
   const [, state, report] = row.result.match(/^(\w*)[\s:,;]*(.*)/s);

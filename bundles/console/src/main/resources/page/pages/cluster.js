@@ -4,7 +4,7 @@ import {session} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {byteRate, bytes, count, duration, time} from '../format.js';
-import {badge, bar, panel, table} from '../parts.js';
+import {badge, bar, link, panel, table} from '../parts.js';
 
 const SOON_MS = 30 * 864e5;
 const FULL = 0.9;
@@ -62,7 +62,7 @@ const TABLES = {
     none: 'There is no group.',
     sortBy: 'lag',
     descending: true,
-    columns: [{title: 'Group', field: 'group', wrap: true, cell: row => [row.group, h('div.note', row.topics.join(', '))]}, state,
+    columns: [{title: 'Group', field: 'group', wrap: true, cell: row => [link('groups', row.group), h('div.note', row.topics.join(', '))]}, state,
       {title: 'Members', field: 'members', number: count},
       {title: 'Lag', field: 'lag', number: count}],
   },
@@ -72,7 +72,7 @@ const TABLES = {
     everyMs: 30_000,
     key: row => row.topic,
     none: 'There is no topic.',
-    columns: [{title: 'Topic', field: 'topic', wrap: true},
+    columns: [{title: 'Topic', field: 'topic', wrap: true, cell: row => link('topics', row.topic)},
       {title: 'Partitions', field: 'partitions', number: count},
       {title: 'Replicas', field: 'replicationFactor', number: count},
       {title: 'Records', field: 'records', number: count}],

@@ -5,7 +5,7 @@ import {h} from '../dom.js';
 import {bytes, count, duration, plural} from '../format.js';
 import {badge, bar, panel, table} from '../parts.js';
 
-const GROUPS = {Software: 'client', Principals: 'principal', Listeners: 'listener'};
+const GROUPS = {'Client ids': 'clientId', Software: 'client', Principals: 'principal', Listeners: 'listener'};
 const LARGEST_GROUPS = 4;
 
 /** An id is the local address, the remote address, a processor and a number. */
@@ -27,8 +27,8 @@ export default function connections(view) {
     sortBy: 'bytesIn',
     descending: true,
     columns: [
-      {title: 'Client', field: 'client'},
-      {title: 'From', field: 'remote'},
+      {title: 'Client', field: 'client', wrap: true},
+      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [row.clientId ?? '–', h('div.note', row.remote)]},
       {title: 'Principal', field: 'principal', wrap: true},
       {title: 'Listener', field: 'listener'},
       {title: 'Thread', field: 'processor', number: id => `#${id}`},
@@ -47,7 +47,7 @@ export default function connections(view) {
   };
   const pick = text => setFilter((document.getElementById('filter').value = text));
   const fits = row => {
-    const cells = [row.client, row.connection, row.principal, row.listener, row.lastApi, row.throttledBy].join(' ').toLowerCase();
+    const cells = [row.clientId, row.client, row.connection, row.principal, row.listener, row.lastApi, row.throttledBy].join(' ').toLowerCase();
     return filter.toLowerCase().split(' ').every(word => cells.includes(word));
   };
 

@@ -37,6 +37,19 @@ const reset = row => row.state.toLowerCase() === 'out' && commandButton('Enable'
   dryRun: false,
 });
 
+const switchButton = (label, {name}) => commandButton(label, {
+  title: `${label} ${name}`,
+  fields: [{name: 'scope', label: 'On', choices: ['all brokers', 'this node']}],
+  words: ({scope}) => [`plugin:${label.toLowerCase()}`, name, ...(scope === 'this node' ? [] : ['--cluster'])],
+});
+
+const SHIPPED = [
+  {title: 'Plugin', field: 'name'},
+  {title: 'State', field: 'state', cell: row => badge(row.state)},
+  {title: 'What it does', field: 'about', wrap: true},
+  {title: '', cell: row => switchButton(row.state === 'on' ? 'Disable' : 'Enable', row)},
+];
+
 export default function plugins(view) {
   const source = view.command(['plugin:list'], 3000);
   const filters = view.command(['filter:list'], 10_000);
@@ -53,12 +66,15 @@ export default function plugins(view) {
       {title: '', cell: reset},
     ],
   });
+  const shipped = view.command(['plugin:list', '--available'], 30_000);
+  const drawShipped = table(view, {key: row => row.name, none: 'This distribution has none.', columns: SHIPPED});
   const drawPanels = pluginPanels(view);
   view.show(() => [
     drawPanels(),
     panel('Plugins', source, rows => rows.length
       ? [...Map.groupBy(rows, row => row.name)].map(([name, versions]) => plugin(name, versions))
       : empty('No plugin is deployed. Copy a jar into the node’s folder deploy/, and it appears here.'), tryJar()),
+    panel('In the box', shipped, drawShipped),
     panel('Request filters', filters, drawFilters),
   ]);
 }

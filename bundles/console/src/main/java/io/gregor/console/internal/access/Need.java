@@ -7,6 +7,8 @@ import org.apache.kafka.common.acl.AclOperation;
 public enum Need {
     /** Any login. */
     LOGIN,
+    /** The command itself checks the rights on the topic or group that it names. */
+    NAMED,
     DESCRIBE,
     DESCRIBE_CONFIGS,
     ALTER,
@@ -16,13 +18,16 @@ public enum Need {
 
     /** The operation on the cluster that an ACL must allow. */
     Optional<AclOperation> operation() {
-        return this == LOGIN || this == OWNER ? Optional.empty() : Optional.of(AclOperation.valueOf(name()));
+        return this == LOGIN || this == NAMED || this == OWNER
+                ? Optional.empty()
+                : Optional.of(AclOperation.valueOf(name()));
     }
 
     /** Says it in a few words. */
     public String text() {
         return switch (this) {
             case LOGIN -> "a login";
+            case NAMED -> "the rights that Kafka asks for on the topic or group";
             case OWNER -> "the token of the node's own user, which gregor console prints";
             default -> name() + " on the cluster";
         };

@@ -26,6 +26,8 @@ public final class Rights implements PluginRoutes.Invoker {
     private final @Nullable Authorization authorization;
     private final Map<Question, Boolean> answers = new HashMap<>();
 
+    private volatile boolean wasDenied;
+
     private record Question(AclOperation operation, ResourceType type, String name) {}
 
     /** Without an authorization, as while the node starts, only the node's own user has rights. */
@@ -44,6 +46,7 @@ public final class Rights implements PluginRoutes.Invoker {
     public boolean has(Need need, boolean isLogged) {
         return user.isOwner()
                 || need == Need.LOGIN
+                || need == Need.NAMED
                 || need.operation()
                         .filter(operation ->
                                 isAllowed(operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME, isLogged))
@@ -61,9 +64,9 @@ public final class Rights implements PluginRoutes.Invoker {
                 new Question(operation, type, name), question -> isAllowed(operation, type, name, false));
     }
 
-    /** Whether the user may describe a group. The answer is not kept, because clients can make any number of groups. */
-    public boolean seesGroup(String id) {
-        return seesAll() || isAllowed(AclOperation.DESCRIBE, ResourceType.GROUP, id, false);
+    /** Whether a right that a command needs was denied. */
+    public boolean wasDenied() {
+        return wasDenied;
     }
 
     @Override
@@ -78,9 +81,13 @@ public final class Rights implements PluginRoutes.Invoker {
 
     @Override
     public boolean isAllowed(AclOperation operation, ResourceType type, String name, boolean isLogged) {
-        return user.isOwner()
+        boolean isAllowed = user.isOwner()
                 || (authorization != null
                         && authorization.isAllowed(context(), operation, type, name, false, isLogged));
+        if (isLogged && !isAllowed) {
+            wasDenied = true;
+        }
+        return isAllowed;
     }
 
     private RequestContext context() {

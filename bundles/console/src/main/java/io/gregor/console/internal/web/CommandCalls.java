@@ -52,7 +52,7 @@ final class CommandCalls {
         if (!command.isChange()) {
             List<String> arguments = call.parameters("arg");
             check(command, arguments, rights);
-            return command.need() == Need.LOGIN
+            return command.need() == Need.LOGIN || command.need() == Need.NAMED
                     ? largeTable(command, arguments, rights)
                     : visible(execute(command, arguments, rights), rights);
         }
@@ -150,9 +150,12 @@ final class CommandCalls {
         };
         Commands.Result result = commands.get()
                 .orElseThrow(CommandCalls::noShell)
-                .run(rights.user().who(), SOURCE, words, rights::seesGroup, check);
+                .run(rights.user().who(), SOURCE, words, rights, check);
         if (!refusals.isEmpty()) {
             throw refusals.get(0);
+        }
+        if (result.status() != 0 && rights.wasDenied()) {
+            throw new Refusal(Refusal.FORBIDDEN, result.errors().strip());
         }
         return succeeded(result);
     }

@@ -194,7 +194,7 @@ class RoutesFuzzTest {
                 .filter(header -> header.length == 2)
                 .forEach(header -> exchange.getRequestHeaders().add(header[0], header[1].replace(KEY, key)));
         List<String> ran = new ArrayList<>();
-        Commands shell = (user, source, words, seesGroup, check) -> {
+        Commands shell = (user, source, words, rights, check) -> {
             ran.addAll(words);
             return new Commands.Result(0, "[]", "");
         };
