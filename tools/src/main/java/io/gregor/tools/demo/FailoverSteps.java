@@ -21,7 +21,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** The five steps of the demo. Each waits until the cluster reports what it is about to claim. Owned by the main thread. */
+/** The steps of the demo. Each waits until the cluster reports what it is about to claim. Owned by the main thread. */
 final class FailoverSteps {
     static final TopicPartition PARTITION = new TopicPartition("numbers", 0);
 
@@ -45,13 +45,16 @@ final class FailoverSteps {
     void run() throws Exception {
         screen.print(screen.paint(Color.BOLD, "Gregor demo: what happens to your records when a broker dies?"));
         startCluster();
-        try (NumberedWriter writer = new NumberedWriter(cluster.bootstrapServers(), PARTITION.topic())) {
+        try (NumberedWriter writer =
+                new NumberedWriter(cluster.bootstrapServers(), PARTITION.topic(), Comparison::value)) {
             write(writer);
             LocalNode victim = leader().orElseThrow();
             kill(victim, writer);
             readBack(writer.acknowledged());
             bringBack(victim, writer.acknowledged());
         }
+        begin("Switch on a contract, and catch a bad producer");
+        done(new ContractStep(cluster, screen).run(this::waitFor));
     }
 
     private void startCluster() throws Exception {
@@ -194,7 +197,7 @@ final class FailoverSteps {
     private void begin(String title) {
         stepBeganNs = System.nanoTime();
         step++;
-        screen.print("\n" + screen.paint(Color.BOLD, step + "/5  " + title));
+        screen.print("\n" + screen.paint(Color.BOLD, step + "/6  " + title));
     }
 
     private void note(String text) {

@@ -103,6 +103,7 @@ final class LocalCluster {
                 List.of(
                         "controller.quorum.voters=" + controller.id() + "@" + controller.address(),
                         "min.insync.replicas=2",
+                        "gregor.http.listeners=" + (node.equals(brokers.get(0)) ? "http://" + HOST + ":0" : ""),
                         SESSION_TIMEOUT,
                         HEARTBEAT_INTERVAL,
                         "gregor.cluster.secret=" + secret));
@@ -111,6 +112,19 @@ final class LocalCluster {
     synchronized void start(LocalNode node) throws IOException {
         requireNotStopped();
         node.start(distribution);
+    }
+
+    /** Runs a line in the shell of the first broker, which also has the console, and returns its output. */
+    String shell(String line) throws IOException {
+        Process shell = new ProcessBuilder("./gregor", "shell", "--home", "broker-1", line)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(shell.getInputStream().readAllBytes(), UTF_8).strip();
+        if (shell.onExit().join().exitValue() != 0) {
+            throw new DemoException(line + " has failed: " + output);
+        }
+        return output;
     }
 
     /** Kills the nodes, because their data is not used again. */

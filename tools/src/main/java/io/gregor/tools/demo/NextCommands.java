@@ -1,21 +1,26 @@
 package io.gregor.tools.demo;
 
 import io.gregor.tools.demo.Screen.Color;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /** Prints what to type after the last step. The lines have no comments, which zsh would take for arguments. Immutable. */
 final class NextCommands {
     private NextCommands() {}
 
-    static void withCluster(Screen screen, LocalCluster cluster) {
+    static void withCluster(Screen screen, LocalCluster cluster) throws IOException {
         String shell = "./gregor shell --home broker-1 ";
         screen.print("\n" + screen.paint(Color.BOLD, "The cluster is yours.") + " Kafka clients connect to "
                 + cluster.brokers().get(0).address() + ".");
+        screen.print("Its console is at this address, which works once, for two minutes:");
+        print(screen, cluster.shell("console:open"));
         screen.print("In another terminal, look at it, change it while it runs, and stop a broker:");
         print(
                 screen,
                 "cd " + quoted(cluster.folder()),
                 shell + "replica:show " + FailoverSteps.PARTITION,
+                shell + "contract:show orders",
+                "./gregor console --home broker-1",
                 shell + "config:set num.io.threads=12 --cluster",
                 "./gregor stop --home broker-3",
                 shell + "replica:list --problems");

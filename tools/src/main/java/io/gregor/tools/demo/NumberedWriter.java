@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -20,6 +21,7 @@ final class NumberedWriter implements AutoCloseable {
 
     private final KafkaProducer<String, String> producer;
     private final String topic;
+    private final IntFunction<String> values;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Thread thread = new Thread(this::write, "gregor-demo-writer");
     private volatile int sent;
@@ -34,7 +36,8 @@ final class NumberedWriter implements AutoCloseable {
     @GuardedBy("this")
     private long longestPauseNs;
 
-    NumberedWriter(String bootstrapServers, String topic) {
+    NumberedWriter(String bootstrapServers, String topic, IntFunction<String> values) {
+        this.values = values;
         this.topic = topic;
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrapServers), new StringSerializer(), new StringSerializer());
@@ -52,6 +55,13 @@ final class NumberedWriter implements AutoCloseable {
 
     int sent() {
         return sent;
+    }
+
+    long closedConnections() {
+        return producer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("connection-close-total"))
+                .mapToLong(metric -> ((Number) metric.metricValue()).longValue())
+                .sum();
     }
 
     /** Throws if any write has failed. */
@@ -78,7 +88,7 @@ final class NumberedWriter implements AutoCloseable {
                 for (int i = 0; i < BURST_RECORDS; i++) {
                     sent = ++number;
                     var unused = producer.send(
-                            new ProducerRecord<>(topic, Comparison.value(number)), (written, fault) -> count(fault));
+                            new ProducerRecord<>(topic, values.apply(number)), (written, fault) -> count(fault));
                 }
             } while (!stopping.await(BURST_INTERVAL_MS, TimeUnit.MILLISECONDS));
         } catch (InterruptedException | RuntimeException fault) {
