@@ -1,6 +1,7 @@
 package io.gregor.itest;
 
 import io.gregor.itest.cluster.AllNodesCases;
+import io.gregor.itest.console.ContractCases;
 import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.CatchUpCases;
 import io.gregor.itest.plugins.RecordFilterCases;
@@ -64,6 +65,9 @@ class ClusterIT {
 
     @Nested
     class RecordFilters extends RecordFilterCases {}
+
+    @Nested
+    class Contract extends ContractCases {}
 
     @Nested
     class CatchUp extends CatchUpCases {}

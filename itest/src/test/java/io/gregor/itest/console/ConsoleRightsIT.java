@@ -7,11 +7,13 @@ import io.gregor.itest.GregorProcess;
 import io.gregor.itest.console.ConsoleClient.Reply;
 import io.gregor.itest.plugins.TallyPlugin;
 import io.gregor.itest.security.SecuredNode;
+import io.gregor.itest.shipped.Operator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -92,8 +94,12 @@ class ConsoleRightsIT {
         ConsoleClient bob = as("bob");
 
         for (var path : bob.get("/api/openapi.json").json().get("paths").properties()) {
-            Reply reply = bob.send(path.getValue().has("get") ? "GET" : "POST", path.getKey(), "{}");
-            if (path.getKey().matches("/api/(topic|group)/.*")) {
+            boolean namesOne = path.getKey().matches("/api/(topic|group)/(?!list|lag).*");
+            Reply reply = bob.send(
+                    path.getValue().has("get") ? "GET" : "POST",
+                    path.getKey() + (namesOne ? "?arg=orders" : ""),
+                    namesOne ? "{\"arguments\":[\"orders\",\"a=b\"]}" : "{}");
+            if (path.getKey().matches("/api/(topic|group)/(list|lag)")) {
                 assertThat(reply.body()).isEqualTo("{\"result\":[],\"notes\":[]}");
             } else if (!path.getKey().matches("/api/(status|session|openapi.json)")) {
                 assertThat(reply.status()).as(path.getKey()).isEqualTo(403);
@@ -111,6 +117,56 @@ class ConsoleRightsIT {
         assertThat(alice.get("/api/group/lag").column("topic")).containsExactly("orders");
         assertThat(alice.get("/api/group/list?arg=topics~sal").status()).isEqualTo(403);
         assertThat(as("admin").get("/api/topic/list").body()).contains("salaries", "123456789");
+    }
+
+    @Test
+    void recordsAreShownAsEachUserMaySeeThem() throws Exception {
+        Operator operator = new Operator(node.process().home());
+        List.of(
+                        "plugin:enable transforms",
+                        "plugin:enable contracts",
+                        "topic:create cards",
+                        "topic:write cards '{\"card\":\"x4111\"}'",
+                        "contract:set cards --rule 'has(value.id)' --mode dead-letter",
+                        "topic:write cards '{\"crad\":\"x4111\"}'",
+                        "transform:set cards hidden --mask card --principal User:alice")
+                .forEach(operator::run);
+        ConsoleClient alice = as("alice");
+        List<AclBinding> reads = Stream.of(AclOperation.READ, AclOperation.DESCRIBE_CONFIGS)
+                .map(operation -> new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "cards", PatternType.PREFIXED),
+                        new AccessControlEntry("User:alice", "*", operation, AclPermissionType.ALLOW)))
+                .toList();
+        try {
+            assertThat(alice.get("/api/topic/read?arg=cards").status()).isEqualTo(403);
+            assertThat(alice.get("/api/contract/offenders").column("topic")).isEmpty();
+            admin.createAcls(reads).all().get();
+            await().atMost(LIMIT)
+                    .until(() -> alice.get("/api/contract/test?arg=cards").status() == 200);
+
+            assertThat(as("admin").get("/api/topic/read?arg=cards").body()).contains("x4111");
+            assertThat(alice.get("/api/topic/read?arg=cards").body())
+                    .contains("***")
+                    .doesNotContain("x4111");
+            assertThat(alice.get("/api/contract/test?arg=cards").body())
+                    .contains("***")
+                    .doesNotContain("x4111");
+            assertThat(alice.get("/api/topic/read?arg=cards.dead-letters").body())
+                    .contains("(withheld)", "has(value.id)")
+                    .doesNotContain("x4111");
+            assertThat(List.of(
+                            alice.change("transform:unset", "cards", "hidden"),
+                            alice.change("contract:unset", "cards"),
+                            alice.change("group:reset", "billing", "latest"),
+                            as("admin").change("contract:set", "cards", "--avro", "/etc/order.avsc")))
+                    .allMatch(reply -> reply.status() == 403);
+            operator.run("transform:set cards hidden --principal '*'");
+            assertThat(operator.run("topic:read cards")).contains("***");
+        } finally {
+            admin.deleteTopics(List.of("cards", "cards.dead-letters")).all().get();
+            await().atMost(LIMIT).until(() -> !operator.run("topic:list").contains("cards"));
+            List.of("transforms", "contracts").forEach(plugin -> operator.run("plugin:disable " + plugin));
+        }
     }
 
     @Test

@@ -33,10 +33,19 @@ class DemoIT {
                         .until(() -> !demo.isAlive() || Files.readString(output).contains("Press Enter"));
                 String text = Files.readString(output);
                 assertThat(text)
-                        .containsSubsequence("LEADER", "SIGKILL", "KILLED", "took over", "is in sync", "Press Enter")
+                        .containsSubsequence(
+                                "LEADER",
+                                "SIGKILL",
+                                "KILLED",
+                                "took over",
+                                "is in sync",
+                                "rule=value.amount > 0",
+                                ", 0 connections closed",
+                                "/console/#token=",
+                                "Press Enter")
                         .containsPattern("Nothing is lost: ([0-9,]{5,}) written, \\1 read")
                         .doesNotContain("127.0.0.1:" + taken.getLocalPort());
-                assertThat(text.lines()).allMatch(line -> line.matches("[ -~]{0,80}"));
+                assertThat(text.lines()).allMatch(line -> line.matches("[ -~]{0,80}") || line.contains("#token="));
                 List<String> commands = text.lines()
                         .map(String::strip)
                         .dropWhile(line -> !line.startsWith("cd "))

@@ -12,6 +12,7 @@ import io.gregor.itest.shell.ShellPage.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +58,7 @@ class ShellJsonIT {
         }
         JsonNode change = json("config:set max.connections.per.ip=999");
         json("plugin:try " + GregorProcess.DISTRIBUTION.toRealPath().resolve("examples/example-echo.jar"));
-        Map<String, String> calls = Map.of(
+        Map<String, String> calls = new HashMap<>(Map.of(
                 "change:show",
                 "change:show " + change.get("change"),
                 "config:reload",
@@ -77,7 +78,8 @@ class ShellJsonIT {
                 "topic:write",
                 "topic:write json v",
                 "topic:read",
-                "topic:read json");
+                "topic:read json"));
+        calls.put("topic:partitions", "topic:partitions json");
         try {
             for (JsonObject object : ShellPage.read().jsonObjects()) {
                 if (!EMPTY.contains(object.command())) {

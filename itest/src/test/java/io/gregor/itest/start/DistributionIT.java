@@ -36,6 +36,7 @@ class DistributionIT {
                 .contains(
                         "README.md",
                         "tools/completion.bash",
+                        "plugins/contracts.jar",
                         "docs/operate/run.md",
                         "LICENSE",
                         "NOTICE",
@@ -72,7 +73,9 @@ class DistributionIT {
                     + component.get("version").asText() + ".jar");
         }
 
-        assertThat(listed).filteredOn(jar -> !jar.startsWith("example-")).containsExactlyInAnyOrderElementsOf(jars());
+        assertThat(listed)
+                .filteredOn(jar -> !jar.matches("(example|contracts|guardrails|transforms)-.*"))
+                .containsExactlyInAnyOrderElementsOf(jars());
     }
 
     /** The jars that a node and the tools run with, including those that bundles repack. */
@@ -84,6 +87,8 @@ class DistributionIT {
                 DISTRIBUTION.resolve("tools"),
                 ENGINE_LIBRARIES,
                 PROMETHEUS_LIBRARIES,
+                Path.of("../bundles/contracts/target/lib"),
+                Path.of("../bundles/transforms/target/lib"),
                 PLUGINS_LIBRARIES,
                 Path.of("../bundles/shell/target/lib"))) {
             try (Stream<Path> files = Files.walk(folder)) {

@@ -86,7 +86,7 @@ public final class RecordFilterChanges implements Part {
             return;
         }
         Map<String, Long> byVersion = new HashMap<>();
-        readAll(record -> {
+        readAll(testbed, LoadFilters.TOPICS, record -> {
             Header[] headers = record.headers().toArray();
             assertThat(headers)
                     .as("the filters of %s", record)
@@ -105,11 +105,11 @@ public final class RecordFilterChanges implements Part {
                                 .formatted(records, byVersion.size(), replacements));
     }
 
-    private void readAll(Consumer<ConsumerRecord<String, String>> check) {
+    static void readAll(Testbed testbed, List<String> topics, Consumer<ConsumerRecord<String, String>> check) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", testbed.bootstrap(), "auto.offset.reset", "earliest", "max.poll.records", 100_000);
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(LoadFilters.TOPICS.stream()
+            consumer.assign(topics.stream()
                     .flatMap(topic -> consumer.partitionsFor(topic).stream())
                     .map(one -> new TopicPartition(one.topic(), one.partition()))
                     .toList());

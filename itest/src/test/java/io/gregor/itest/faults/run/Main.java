@@ -6,6 +6,7 @@ import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Result;
 import io.gregor.itest.faults.Timeline;
 import io.gregor.itest.faults.changes.Changes;
+import io.gregor.itest.faults.changes.DeadLetterChanges;
 import io.gregor.itest.faults.changes.RecordFilterChanges;
 import io.gregor.itest.faults.changes.Recreation;
 import io.gregor.itest.faults.changes.Tiering;
@@ -60,7 +61,8 @@ public final class Main {
                 new Changes(updates),
                 new Recreation(),
                 new Tiering(),
-                new RecordFilterChanges());
+                new RecordFilterChanges(),
+                new DeadLetterChanges());
     }
 
     private static void list(String title, Function<Part, List<Fault>> kinds) {
