@@ -48,6 +48,14 @@ final class Caller implements AutoCloseable {
         return response;
     }
 
+    void requireError(Request request, Errors expected) throws IOException {
+        send(request);
+        Errors error = Request.error(read(request));
+        if (error != expected) {
+            throw new IllegalStateException("error=" + error + " must be " + expected + ": " + request);
+        }
+    }
+
     ApiMessage call(Request request) throws IOException {
         send(request);
         return receive(request).data();

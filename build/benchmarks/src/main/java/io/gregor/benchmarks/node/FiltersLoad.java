@@ -100,7 +100,14 @@ final class FiltersLoad implements Load {
                         "brief reading filter, 100 B values",
                         "MB",
                         (cluster, turn) -> bulk(cluster, turn, Kind.BRIEF_READING, 100)),
-                inTurns("another topic beside 1,000 waiters", "request", this::waiting));
+                inTurns(
+                        "another topic beside 1,000 waiters, 9,000/s",
+                        "request",
+                        (cluster, turn) -> waiting(cluster, turn, WAITERS_PER_SECOND)),
+                inTurns(
+                        "another topic beside 1,000 waiters, 1,000/s",
+                        "request",
+                        (cluster, turn) -> waiting(cluster, turn, WAITERS)));
     }
 
     private static Case inTurns(String name, String unit, Pair pair) {
@@ -153,14 +160,14 @@ final class FiltersLoad implements Load {
     }
 
     /** The waiters' requests take CPU even without a filter, so a third window shows that part. */
-    private Sample waiting(Cluster cluster, int turn) throws Exception {
+    private Sample waiting(Cluster cluster, int turn, int perSecond) throws Exception {
         List<Sample> samples = new ArrayList<>();
         OpenLoop waiters = waiters();
         System.gc(); // so that the client does not pause within a window
         List<Callable<Sample>> windows = List.of(
                 () -> bystander(cluster),
-                () -> beside(waiters, Kind.WAITING, cluster),
-                () -> beside(waiters, Kind.NONE, cluster));
+                () -> beside(waiters, perSecond, Kind.WAITING, cluster),
+                () -> beside(waiters, perSecond, Kind.NONE, cluster));
         for (Callable<Sample> window : Steps.inTurn(windows, turn)) {
             samples.add(window.call());
         }
@@ -183,11 +190,11 @@ final class FiltersLoad implements Load {
         return connected.orElseThrow();
     }
 
-    private Sample beside(OpenLoop waiters, Kind kind, Cluster cluster) throws Exception {
+    private Sample beside(OpenLoop waiters, int perSecond, Kind kind, Cluster cluster) throws Exception {
         filter.switchTo(kind);
         long before = filter.seen();
-        int requests = requestsIn(latencyWindow().plus(RAMP).plus(RAMP.dividedBy(2)), WAITERS_PER_SECOND);
-        FutureTask<Histogram> sending = new FutureTask<>(() -> waiters.run(WAITERS_PER_SECOND, requests));
+        int requests = requestsIn(latencyWindow().plus(RAMP).plus(RAMP.dividedBy(2)), perSecond);
+        FutureTask<Histogram> sending = new FutureTask<>(() -> waiters.run(perSecond, requests));
         new Thread(sending, "waiters").start();
         Steps.letPass(RAMP);
         Sample sample = bystander(cluster);

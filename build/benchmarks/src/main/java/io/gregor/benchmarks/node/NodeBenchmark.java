@@ -29,7 +29,8 @@ public final class NodeBenchmark {
                     "start",
                     "partitions",
                     "replicas",
-                    "filters"),
+                    "filters",
+                    "contracts"),
             Set.of("--baseline", "--cases"),
             Map.of(
                     "--runs", new Options.Range(3, 1, 1_000),
@@ -121,6 +122,7 @@ public final class NodeBenchmark {
             case "connections" -> new ConnectionsLoad(options, warmUp);
             case "start" -> new StartLoad();
             case "partitions" -> new PartitionsLoad(options);
+            case "contracts" -> new ContractsLoad(options, warmUp);
             case "filters" -> new FiltersLoad(options, warmUp);
             default -> new ReplicasLoad(options);
         };
