@@ -71,11 +71,12 @@ class UpdateHeadersTest {
         return rows;
     }
 
+    /** Without the plugins, which an update leaves alone. */
     private static List<String> bundles() throws IOException {
         try (Stream<Path> folders = Files.list(ROOT.resolve("bundles"))) {
             return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
                     .map(folder -> folder.getFileName().toString())
-                    .filter(name -> !name.startsWith("example-"))
+                    .filter(name -> !name.matches("example-.*|contracts|guardrails|transforms"))
                     .toList();
         }
     }
