@@ -40,6 +40,9 @@ public class ContractCases {
     @AfterEach
     void disable() {
         operator.run("plugin:disable contracts --cluster --force");
+        Waits.get(cluster.admin()
+                .deleteTopics(List.of("__gregor_state_contracts"))
+                .all());
     }
 
     @Test

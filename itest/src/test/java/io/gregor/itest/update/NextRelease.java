@@ -60,7 +60,16 @@ public record NextRelease(Path directory, String version) {
         Path directory = parent.resolve("gregor-" + version);
         Files.createDirectory(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        for (String folder : List.of("bin", "lib", "bundles", "config")) {
+        return new NextRelease(directory, version).copying("bin", "lib", "bundles", "config");
+    }
+
+    /** Adds the shipped plugins, which are large. */
+    NextRelease withPlugins() throws IOException {
+        return copying("plugins");
+    }
+
+    private NextRelease copying(String... folders) throws IOException {
+        for (String folder : folders) {
             try (Stream<Path> files = Files.walk(GregorProcess.DISTRIBUTION.resolve(folder))) {
                 for (Path file :
                         files.filter(one -> !one.toString().contains(".jsa")).toList()) {
@@ -70,7 +79,7 @@ public record NextRelease(Path directory, String version) {
                 }
             }
         }
-        return new NextRelease(directory, version);
+        return this;
     }
 
     /** Turns this release into a later one with the same changes. The launcher's file name has the version. */

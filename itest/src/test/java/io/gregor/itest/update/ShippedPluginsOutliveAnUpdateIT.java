@@ -1,0 +1,95 @@
+package io.gregor.itest.update;
+
+import static io.gregor.itest.cluster.Waits.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.Background;
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.shipped.Operator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A contract and a mask hold for each record while all bundles change, and after a start from the update's copy. */
+class ShippedPluginsOutliveAnUpdateIT {
+    private final AtomicInteger rounds = new AtomicInteger();
+
+    @Test
+    void noBadRecordIsStoredAndNoFieldIsShown(@TempDir Path home, @TempDir Path releases) throws Exception {
+        NextRelease next = NextRelease.in(releases, "9.0.1").withPlugins().changing(NextRelease.ALL);
+        Operator operator = new Operator(home);
+        try (GregorProcess node = GregorProcess.start(home)) {
+            operator.run("plugin:enable contracts");
+            operator.run("plugin:enable transforms");
+            operator.run("topic:create orders");
+            operator.run("contract:set orders --rule 'value.n >= 0' --mode dead-letter");
+            operator.run("transform:set orders cards --mask card");
+
+            underLoad(node, () -> operator.run("update:apply " + next.directory() + " --for 100ms"));
+            assertThat(node.loggedErrors()).isEmpty();
+            node.stop();
+            node.restart();
+            underLoad(node, () -> operator.run("plugin:enable guardrails"));
+
+            assertThat(operator.run("node:show")).containsPattern("version +9.0.1");
+        }
+    }
+
+    private void underLoad(GregorProcess node, Runnable change) {
+        AtomicBoolean isOver = new AtomicBoolean();
+        CompletableFuture<Void> load = Background.run(() -> writeAndRead(node, isOver));
+        try {
+            awaitProgress(load);
+            change.run();
+            awaitProgress(load);
+        } finally {
+            isOver.set(true);
+        }
+        Waits.get(load);
+    }
+
+    private void awaitProgress(CompletableFuture<Void> load) {
+        int before = rounds.get();
+        soon().until(() -> rounds.get() > before + 2 || load.isDone());
+    }
+
+    /** Each round writes a bad and a good record, and must read the good one alone. */
+    private void writeAndRead(GregorProcess node, AtomicBoolean isOver) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", node.bootstrap());
+        TopicPartition partition = new TopicPartition("orders", 0);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 2L * rounds.get());
+            while (!isOver.get()) {
+                for (int n : List.of(-1, rounds.get())) {
+                    Waits.get(producer.send(new ProducerRecord<>("orders", "{\"n\":" + n + ",\"card\":\"secret\"}")));
+                }
+                List<String> values = new ArrayList<>();
+                soon().until(() -> {
+                    consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                    return !values.isEmpty();
+                });
+                assertThat(values)
+                        .singleElement()
+                        .asString()
+                        .startsWith("{\"n\":" + rounds.getAndIncrement() + ",")
+                        .doesNotContain("secret");
+            }
+        }
+    }
+}
