@@ -11,12 +11,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -254,7 +254,7 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
 
     @Override
     public synchronized CompletionStage<Void> put(String name, String key, @Nullable String value) {
-        Map<String, String> next = new TreeMap<>(states.getOrDefault(name, Map.of()));
+        Map<String, String> next = new LinkedHashMap<>(states.getOrDefault(name, Map.of()));
         next.compute(key, (same, previous) -> value);
         states.put(name, Collections.unmodifiableMap(next));
         return CompletableFuture.completedFuture(null);

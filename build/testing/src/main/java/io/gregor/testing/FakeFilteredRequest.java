@@ -13,6 +13,7 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
     private final int sizeBytes;
     private @Nullable Object answer;
     private @Nullable Errors refusal;
+    private boolean isDisconnected;
     private @Nullable Object attachment;
 
     private FakeFilteredRequest(
@@ -39,7 +40,13 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
     /** Whether the filter let the request pass unchanged. */
     public boolean hasPassed() {
         suspension.checkEnded();
-        return !isReplaced() && answer == null && refusal == null;
+        return !isReplaced() && answer == null && refusal == null && !isDisconnected;
+    }
+
+    /** Whether the filter has closed the connection. */
+    public boolean isDisconnected() {
+        suspension.checkEnded();
+        return isDisconnected;
     }
 
     /** The filter's response, as an {@code AbstractResponse} or a {@code ByteBuffer}; null if it did not respond. */
@@ -97,8 +104,14 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
         refusal = error;
     }
 
+    @Override
+    public void disconnect() {
+        end();
+        isDisconnected = true;
+    }
+
     private void end() {
-        if (answer != null || refusal != null) {
+        if (answer != null || refusal != null || isDisconnected) {
             throw new IllegalStateException("the request was answered or refused before: apiKey=" + apiKey());
         }
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeFilteredResponse extends FakeFiltered<AbstractResponse> implements FilteredResponse {
     private final @Nullable Object attachment;
     private @Nullable Errors refusal;
+    private boolean isDisconnected;
 
     private FakeFilteredResponse(
             RequestContext context,
@@ -34,7 +35,13 @@ public final class FakeFilteredResponse extends FakeFiltered<AbstractResponse> i
     /** Whether the filter let the response pass unchanged. */
     public boolean hasPassed() {
         suspension.checkEnded();
-        return !isReplaced() && refusal == null;
+        return !isReplaced() && refusal == null && !isDisconnected;
+    }
+
+    /** Whether the filter has closed the connection. */
+    public boolean isDisconnected() {
+        suspension.checkEnded();
+        return isDisconnected;
     }
 
     /** The error with which the filter replaced the response; null if it did not refuse. */
@@ -59,6 +66,11 @@ public final class FakeFilteredResponse extends FakeFiltered<AbstractResponse> i
     @Override
     public void refuse(Errors error, String reason) {
         refusal = error;
+    }
+
+    @Override
+    public void disconnect() {
+        isDisconnected = true;
     }
 
     @Override

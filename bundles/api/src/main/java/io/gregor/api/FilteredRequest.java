@@ -114,6 +114,16 @@ public interface FilteredRequest extends Suspendable {
     void refuse(Errors error, String reason);
 
     /**
+     * Closes the connection without a response. Later filters and the handler are not called.
+     *
+     * @throws IllegalStateException if the filter has already responded to or refused the request
+     * @throws UnsupportedOperationException in a wrapper that was written before version 1.2 of this package
+     */
+    default void disconnect() {
+        throw new UnsupportedOperationException("class=" + getClass().getName() + " must implement disconnect");
+    }
+
+    /**
      * Stores an object that this filter needs when it sees the response to this request.
      *
      * @param attachment the object that {@link FilteredResponse#attachment} returns to the same filter

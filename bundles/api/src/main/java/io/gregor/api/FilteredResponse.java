@@ -83,6 +83,15 @@ public interface FilteredResponse extends Suspendable {
     void refuse(Errors error, String reason);
 
     /**
+     * Closes the connection instead of sending the response. What the handler has done stays done.
+     *
+     * @throws UnsupportedOperationException in a wrapper that was written before version 1.2 of this package
+     */
+    default void disconnect() {
+        throw new UnsupportedOperationException("class=" + getClass().getName() + " must implement disconnect");
+    }
+
+    /**
      * The object that this filter passed to {@link FilteredRequest#attach}.
      *
      * @return the attachment; null if there is none

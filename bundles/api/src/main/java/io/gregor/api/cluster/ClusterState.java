@@ -22,6 +22,9 @@ public interface ClusterState {
      * Reads this node's copy. It has the completed changes of this node, and gets those of other nodes a moment later,
      * or when it reaches the topic's leader again. The first call loads it; a minute without use drops it.
      *
+     * <p>The keys that were put only once have the same order on all nodes: that in which they were stored. So a node can
+     * put a new key, read, and know which others came before it.
+     *
      * @param name the state's name
      * @return an immutable map, the same object until it changes; complete at once while the copy is loaded
      */

@@ -29,8 +29,8 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.OrderedPMap;
 import org.pcollections.PMap;
-import org.pcollections.TreePMap;
 
 /** This node's copy of one state, which follows its topic. Owned by the loop; any thread may call {@link #use}. */
 final class StateCopy {
@@ -60,7 +60,7 @@ final class StateCopy {
 
     private @Nullable Uuid topicId;
     private @Nullable Follower follower;
-    private PMap<String, String> entries = TreePMap.empty();
+    private PMap<String, String> entries = OrderedPMap.empty();
     private LeaseRecord lease = LeaseRecord.NONE;
     private long leaseSeenMs;
     private long position;
@@ -277,7 +277,7 @@ final class StateCopy {
         follower = null;
         topicId = null;
         loaded = null;
-        entries = TreePMap.empty();
+        entries = OrderedPMap.empty();
         lease = LeaseRecord.NONE;
         position = 0;
         bytes = 0;

@@ -104,6 +104,11 @@ final class RequestCall implements FilteredRequest {
     }
 
     @Override
+    public void disconnect() {
+        end(PendingResponse.closing());
+    }
+
+    @Override
     public <T> void suspend(CompletionStage<T> result, Duration timeout, Consumer<? super T> then) {
         call.suspend(result, timeout, then);
     }

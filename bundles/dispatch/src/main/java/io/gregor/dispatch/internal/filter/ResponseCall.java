@@ -94,6 +94,11 @@ final class ResponseCall implements FilteredResponse {
     }
 
     @Override
+    public void disconnect() {
+        response = PendingResponse.closing();
+    }
+
+    @Override
     public @Nullable Object attachment() {
         return attachment;
     }
