@@ -1,5 +1,6 @@
 package io.gregor.testsupport;
 
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,11 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /**
  * Unpacks the distribution that this jar contains, once per checksum. It goes below {@code target} if that exists, and
@@ -49,19 +47,11 @@ final class Distribution {
     /** Unpacks into a sibling directory and renames that, so no other JVM sees a partial distribution. */
     private static void unpack(Path directory) throws IOException {
         Path beside = Files.createTempDirectory(directory.getParent(), directory.getFileName() + "-");
-        try (ZipInputStream zip = new ZipInputStream(packed())) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = beside.resolve(entry.getName());
-                if (!entry.isDirectory()) {
-                    Files.createDirectories(file.getParent());
-                    Files.copy(zip, file);
-                }
-            }
-        }
+        Folders.unzip(packed(), beside);
         try {
             Files.move(beside, directory, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException fault) {
-            delete(beside);
+            Folders.delete(beside);
             if (!Files.isDirectory(directory)) { // else another JVM was first
                 throw fault;
             }
@@ -74,14 +64,5 @@ final class Distribution {
             throw new IOException("the distribution is not packed into test-support: resource=" + PACKED);
         }
         return in;
-    }
-
-    /** Deletes a directory with all that is in it. */
-    static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 }

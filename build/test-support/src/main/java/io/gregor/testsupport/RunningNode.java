@@ -1,6 +1,7 @@
 package io.gregor.testsupport;
 
 import io.gregor.launcher.EmbeddedNode;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +52,7 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port, 
             return new RunningNode(node, home, isTemporary, port, users);
         } catch (RuntimeException | IOException fault) {
             if (isTemporary) {
-                Distribution.delete(home);
+                Folders.delete(home);
             }
             throw fault;
         }
@@ -72,7 +73,7 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port, 
         node.close();
         if (isTemporary) {
             try {
-                Distribution.delete(home);
+                Folders.delete(home);
             } catch (IOException fault) {
                 throw new UncheckedIOException(fault);
             }

@@ -29,12 +29,14 @@ public final class NodeProcess {
     private final Path home;
     private final List<String> prefix;
     private final boolean isDetached;
+    private final boolean isKilledAtExit;
     private volatile @Nullable Process process;
 
-    private NodeProcess(Path home, List<String> prefix, boolean isDetached) {
+    private NodeProcess(Path home, List<String> prefix, boolean isDetached, boolean isKilledAtExit) {
         this.home = home;
         this.prefix = prefix;
         this.isDetached = isDetached;
+        this.isKilledAtExit = isKilledAtExit;
     }
 
     /** A node that is killed when this JVM exits. */
@@ -44,7 +46,12 @@ public final class NodeProcess {
 
     /** The same behind a prefix such as {@code nsenter --net=…}, which must exec the command that follows it. */
     public static NodeProcess in(Path home, List<String> prefix) {
-        return new NodeProcess(home, prefix, false);
+        return new NodeProcess(home, prefix, false, true);
+    }
+
+    /** A node whose caller sees to its end. It still serves while this JVM's shutdown hooks run. */
+    public static NodeProcess unwatched(Path home, List<String> prefix) {
+        return new NodeProcess(home, prefix, false, false);
     }
 
     /**
@@ -52,7 +59,7 @@ public final class NodeProcess {
      * file {@code pid}, also in a later JVM. Needs Linux and absolute paths.
      */
     public static NodeProcess detached(Path home) {
-        return new NodeProcess(home, List.of(), true);
+        return new NodeProcess(home, List.of(), true, false);
     }
 
     /** Formats the log directories that the file names. Throws with the program's output if it fails. */
@@ -76,7 +83,7 @@ public final class NodeProcess {
             } catch (IOException fault) {
                 throw new UncheckedIOException(fault);
             }
-        } else {
+        } else if (isKilledAtExit) {
             Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
         }
         return started;
