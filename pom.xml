@@ -54,6 +54,7 @@
     <module>bundles/contracts</module>
     <module>bundles/guardrails</module>
     <module>bundles/transforms</module>
+    <module>bundles/faults</module>
     <module>bundles/example-echo</module>
     <module>bundles/example-masking</module>
     <module>bundles/example-audit</module>
@@ -114,6 +115,7 @@
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.3</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <spring.version>6.2.12</spring.version>
     <jmh.version>1.37</jmh.version>
     <archunit.version>1.4.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
@@ -401,7 +403,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
               <outputReactorProjects>false</outputReactorProjects>
               <skipAttach>true</skipAttach>
               <includeProvidedScope>false</includeProvidedScope>
-              <excludeArtifactId>testing,testkit,test-support,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
+              <excludeArtifactId>testing,testkit,test-support,gregor-junit,plugin-archetype,benchmarks,architecture,model-checks,error-prone,itest</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

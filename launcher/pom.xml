@@ -343,6 +343,12 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>faults</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>transforms</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

@@ -205,6 +205,12 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>faults</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>transforms</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

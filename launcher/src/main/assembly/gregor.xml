@@ -256,6 +256,7 @@
         <include>io.gregor:contracts</include>
         <include>io.gregor:guardrails</include>
         <include>io.gregor:transforms</include>
+        <include>io.gregor:faults</include>
       </includes>
     </dependencySet>
 

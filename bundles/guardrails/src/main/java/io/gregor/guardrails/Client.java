@@ -1,6 +1,7 @@
 package io.gregor.guardrails;
 
 import io.gregor.shared.rules.Names;
+import io.gregor.shared.rules.OwnClients;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.network.ClientInformation;
@@ -15,10 +16,7 @@ record Client(String principal, String id, String family, ClientInformation soft
     private static final int MAX_ID_CHARS = 255;
     private static final Pattern NUMBERED = Pattern.compile(
             "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<!\\p{Alnum})\\p{Alpha}*+\\d\\p{Alnum}*+");
-    private static final Pattern OF_BROKERS =
-            Pattern.compile("\\d++|(broker-\\d|gregor-plugins|__remote_log_metadata_client).*");
 
-    /** Without an authorizer, every client has CLUSTER_ACTION, so the listener and the client id must fit too. */
     static Client of(RequestContext context, Predicate<RequestContext> hasClusterAction) {
         String id = idOf(context);
         return new Client(
@@ -26,7 +24,7 @@ record Client(String principal, String id, String family, ClientInformation soft
                 id,
                 NUMBERED.matcher(id).replaceAll("#"),
                 context.clientInformation,
-                context.fromPrivilegedListener && OF_BROKERS.matcher(id).matches() && hasClusterAction.test(context));
+                OwnClients.include(context, hasClusterAction));
     }
 
     private static String idOf(RequestContext context) {

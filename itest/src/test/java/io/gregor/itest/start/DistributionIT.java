@@ -74,7 +74,7 @@ class DistributionIT {
         }
 
         assertThat(listed)
-                .filteredOn(jar -> !jar.matches("(example|contracts|guardrails|transforms)-.*"))
+                .filteredOn(jar -> !jar.matches("(example|contracts|guardrails|transforms|faults)-.*"))
                 .containsExactlyInAnyOrderElementsOf(jars());
     }
 

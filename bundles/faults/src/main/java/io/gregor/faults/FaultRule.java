@@ -1,0 +1,136 @@
+package io.gregor.faults;
+
+import io.gregor.shared.rules.Names;
+import io.gregor.shared.rules.RuleJson;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestContext;
+
+/**
+ * A fault as a setting stores it: its effect, the requests that it hits, and its end. Mistakes are
+ * IllegalArgumentExceptions for the user. Shared: any thread.
+ */
+final class FaultRule {
+    static final String PREFIX = "faults.rule.";
+    static final List<String> SELECTORS = List.of("api", "topic", "client", "principal", "node");
+    static final long MAX_LIFE_MS = TimeUnit.DAYS.toMillis(1);
+
+    private static final int MAX_TIMES = 1_000;
+
+    final String name;
+    final RuleJson json;
+    final Effect effect;
+    final Names topics;
+
+    /** How often it may hit in the whole cluster; 0 means without a limit. */
+    final int times;
+
+    final long untilMs;
+
+    /** On this broker. */
+    final LongAdder hits = new LongAdder();
+
+    private final Set<ApiKeys> apis;
+    private final Names clients;
+    private final Names principals;
+    private final List<Long> nodes;
+    private final Set<CompletableFuture<Boolean>> delays = ConcurrentHashMap.newKeySet();
+    private volatile boolean isRemoved;
+
+    FaultRule(String name, RuleJson json) {
+        this.name = RuleJson.checkName(name);
+        this.json = json.only(Stream.concat(Stream.of("effect", "times", "until"), SELECTORS.stream())
+                .toList());
+        effect = Effect.parse(json.text("effect", ""));
+        topics = new Names(json.texts("topic"));
+        clients = new Names(json.texts("client"));
+        principals = Names.ofPrincipals(json.texts("principal"));
+        nodes = json.texts("node").stream()
+                .map(id -> number("node", id, 0, Integer.MAX_VALUE))
+                .toList();
+        times = json.texts("times").isEmpty() ? 0 : (int) number("times", json.text("times", ""), 1, MAX_TIMES);
+        untilMs = number("until", json.text("until", ""), 0, Long.MAX_VALUE);
+        apis = json.texts("api").isEmpty()
+                ? defaultApis()
+                : json.texts("api").stream().map(this::api).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static long number(String key, String text, long min, long max) {
+        long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+        if (number < min || number > max) {
+            throw new IllegalArgumentException(key + "=" + text + " must be a number from " + min + " to " + max);
+        }
+        return number;
+    }
+
+    /** Those that applications send and filters see. */
+    static Stream<ApiKeys> clientApis() {
+        return ApiKeys.brokerApis().stream()
+                .filter(api -> !api.clusterAction && api != ApiKeys.SASL_HANDSHAKE && api != ApiKeys.SASL_AUTHENTICATE);
+    }
+
+    private Set<ApiKeys> defaultApis() {
+        if (effect.kind() == Effect.Kind.LOSE_RESPONSE) {
+            return Set.of(ApiKeys.PRODUCE);
+        }
+        return hasTopics()
+                ? Set.of(ApiKeys.PRODUCE, ApiKeys.FETCH)
+                : clientApis().filter(api -> api != ApiKeys.API_VERSIONS).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private ApiKeys api(String typed) {
+        ApiKeys api = clientApis()
+                .filter(one -> one.name.equalsIgnoreCase(typed.replace("_", "")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "api=" + typed + " must be one that clients send, such as Produce, Fetch or OffsetCommit"));
+        if (hasTopics() && !TopicParts.apis().contains(api)) {
+            throw new IllegalArgumentException(
+                    "api=" + typed + " cannot be chosen by topic; choose it by client, or take one of "
+                            + TopicParts.apis().stream().map(one -> one.name).toList());
+        }
+        return api;
+    }
+
+    boolean hasTopics() {
+        return !topics.patterns().isEmpty();
+    }
+
+    /** Differs from that of an earlier fault with this name. */
+    String id() {
+        return name + "@" + untilMs;
+    }
+
+    boolean lasts(long nowMs) {
+        return !isRemoved && nowMs < untilMs;
+    }
+
+    /** Whether all selectors but the topics fit. */
+    boolean selects(RequestContext sender, int nodeId) {
+        return apis.contains(sender.header.apiKey())
+                && (nodes.isEmpty() || nodes.contains((long) nodeId))
+                && clients.admit(sender.clientId())
+                && principals.admit(Names.principal(sender));
+    }
+
+    /** Completes after the effect's time, or when the fault ends. */
+    CompletionStage<Boolean> delay(long nowMs) {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        delays.add(end);
+        long timeMs = isRemoved ? 0 : Math.min(effect.time().toMillis(), untilMs - nowMs);
+        return end.completeOnTimeout(true, timeMs, TimeUnit.MILLISECONDS).thenApply(ended -> delays.remove(end));
+    }
+
+    void remove() {
+        isRemoved = true;
+        delays.forEach(end -> end.complete(true));
+    }
+}
