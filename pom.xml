@@ -61,6 +61,7 @@
     <module>tools</module>
     <module>launcher</module>
     <module>build/test-support</module>
+    <module>build/gregor-junit</module>
     <module>build/archetype</module>
     <module>build/benchmarks</module>
     <module>build/architecture</module>

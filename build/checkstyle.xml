@@ -18,7 +18,7 @@
   </module>
   <module name="SuppressionSingleFilter">
     <property name="checks" value="MissingJavadoc.*"/>
-    <property name="files" value="^(?!.*([\\/]bundles[\\/]api|[\\/]build[\\/]test-support)[\\/]src[\\/]main[\\/]).*$"/>
+    <property name="files" value="^(?!.*([\\/]bundles[\\/]api|[\\/]build[\\/]test-support)[\\/]src[\\/]main[\\/]|.*[\\/]main[\\/].*[\\/]junit[\\/](spring[\\/])?\w+\.java).*$"/>
   </module>
   <module name="RegexpSingleline">
     <property name="format" value="Thread\.sleep|TimeUnit\.[A-Z]+\.sleep"/>

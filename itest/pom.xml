@@ -40,6 +40,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>gregor-junit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For handlers that tests put into a node. -->
     <dependency>
       <groupId>io.gregor</groupId>

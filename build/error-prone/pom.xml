@@ -55,6 +55,18 @@
       <version>${awaitility.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -78,6 +90,7 @@
                 <include>launcher/src/main/java/**/*.java</include>
                 <include>tools/src/main/java/**/*.java</include>
                 <include>build/test*/src/main/java/**/*.java</include>
+                <include>build/gregor-junit/src/main/java/**/*.java</include>
               </includes>
               <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
               <compilerArgs combine.children="append">

@@ -24,16 +24,20 @@ public final class DataClients {
     /** The upper limit of each wait. */
     public static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final GregorProcess node;
+    private final String bootstrap;
 
     /** Clients of this node. */
     public DataClients(GregorProcess node) {
-        this.node = node;
+        this(node.bootstrap());
+    }
+
+    public DataClients(String bootstrap) {
+        this.bootstrap = bootstrap;
     }
 
     /** An admin client. */
     public Admin admin() {
-        return Admin.create(Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, node.bootstrap()));
+        return Admin.create(Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap));
     }
 
     /** Creates a topic, and waits until it is there. */
@@ -48,14 +52,14 @@ public final class DataClients {
     /** A producer of text. */
     public KafkaProducer<String, String> producer(Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, node.bootstrap());
+        all.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
     }
 
     /** A consumer of strings that starts at the earliest offset. */
     public KafkaConsumer<String, String> consumer(Map<String, Object> settings) {
         Map<String, Object> all = new HashMap<>(settings);
-        all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, node.bootstrap());
+        all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     }

@@ -24,15 +24,19 @@ final class RawRequests {
             Errors.COORDINATOR_NOT_AVAILABLE,
             Errors.NOT_COORDINATOR);
 
-    private final GregorProcess node;
+    private final int port;
     private int correlation;
 
     RawRequests(GregorProcess node) {
-        this.node = node;
+        this(node.port());
+    }
+
+    RawRequests(int port) {
+        this.port = port;
     }
 
     AbstractResponse call(ApiKeys key, int version, ApiMessage body) throws IOException {
-        try (RawClient client = RawClient.connect(node.port())) {
+        try (RawClient client = RawClient.connect(port)) {
             AbstractRequest request = AbstractRequest.parseRequest(
                             key, (short) version, MessageUtil.toByteBufferAccessor(body, (short) version))
                     .request;

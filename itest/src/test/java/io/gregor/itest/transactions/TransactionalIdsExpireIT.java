@@ -3,9 +3,8 @@ package io.gregor.itest.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.itest.GregorProcess;
 import io.gregor.itest.data.DataClients;
-import java.nio.file.Path;
+import io.gregor.junit.GregorCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,50 +19,47 @@ import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A transactional id expires after {@code transactional.id.expiration.ms}, unless its transaction is open. */
 class TransactionalIdsExpireIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    @TempDir
-    Path home;
+    @RegisterExtension
+    final GregorCluster kafka = GregorCluster.builder()
+            .config("transaction.state.log.num.partitions", "2")
+            .config("transactional.id.expiration.ms", "6000")
+            .config("transaction.remove.expired.transaction.cleanup.interval.ms", "200")
+            .topic("topic", 1)
+            .build();
 
     @Test
     void idleIdExpiresAndStaysExpiredAfterARestart() throws Exception {
-        try (GregorProcess node = GregorProcess.start(
-                home,
-                "transaction.state.log.num.partitions=2",
-                "transactional.id.expiration.ms=6000",
-                "transaction.remove.expired.transaction.cleanup.interval.ms=200",
-                GregorProcess.SHORT_HEARTBEAT,
-                GregorProcess.SHORT_SESSION)) {
-            DataClients clients = new DataClients(node);
-            RawRequests requests = new RawRequests(node);
-            clients.create("topic", 1, Map.of());
-            try (Admin admin = clients.admin();
-                    KafkaProducer<String, String> busy = clients.producer(Map.of(
-                            ProducerConfig.TRANSACTIONAL_ID_CONFIG,
-                            "busy",
-                            ProducerConfig.TRANSACTION_TIMEOUT_CONFIG,
-                            600_000))) {
-                busy.partitionsFor("topic");
-                busy.initTransactions();
-                busy.beginTransaction();
-                busy.send(new ProducerRecord<>("topic", "a")).get();
-                InitProducerIdResponseData idle = init(requests);
+        DataClients clients = new DataClients(kafka.bootstrapServers());
+        RawRequests requests = new RawRequests(Utils.getPort(kafka.bootstrapServers()));
+        try (Admin admin = clients.admin();
+                KafkaProducer<String, String> busy = clients.producer(Map.of(
+                        ProducerConfig.TRANSACTIONAL_ID_CONFIG,
+                        "busy",
+                        ProducerConfig.TRANSACTION_TIMEOUT_CONFIG,
+                        600_000))) {
+            busy.partitionsFor("topic");
+            busy.initTransactions();
+            busy.beginTransaction();
+            busy.send(new ProducerRecord<>("topic", "a")).get();
+            InitProducerIdResponseData idle = init(requests);
 
-                await().atMost(LIMIT).until(() -> ids(admin).equals(List.of("busy")));
+            await().atMost(LIMIT).until(() -> ids(admin).equals(List.of("busy")));
 
-                assertThat(commit(requests, idle)).isEqualTo(Errors.INVALID_PRODUCER_ID_MAPPING);
-                node.kill();
-                node.restart();
-                await().ignoreExceptions().atMost(LIMIT).until(() -> !ids(admin).isEmpty());
-                assertThat(ids(admin)).as("read from the log").containsExactly("busy");
-                assertThat(init(requests).producerId()).isNotEqualTo(idle.producerId());
-                busy.commitTransaction();
-            }
+            assertThat(commit(requests, idle)).isEqualTo(Errors.INVALID_PRODUCER_ID_MAPPING);
+            kafka.broker(1).kill();
+            kafka.broker(1).start();
+            await().ignoreExceptions().atMost(LIMIT).until(() -> !ids(admin).isEmpty());
+            assertThat(ids(admin)).as("read from the log").containsExactly("busy");
+            assertThat(init(requests).producerId()).isNotEqualTo(idle.producerId());
+            busy.commitTransaction();
         }
     }
 

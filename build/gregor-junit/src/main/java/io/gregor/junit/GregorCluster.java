@@ -1,0 +1,330 @@
+package io.gregor.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.junit.client.Client;
+import io.gregor.junit.client.NotYetException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * One to five real brokers, each a process on free ports of 127.0.0.1. Shared: any thread. Tests that inject faults or take
+ * brokers away must not run in parallel on one instance.
+ *
+ * <pre>
+ * &#64;RegisterExtension
+ * static final GregorCluster KAFKA = GregorCluster.builder().brokers(3).topic("orders", 1).build();
+ * </pre>
+ *
+ * <p>In a static field, the cluster is wiped for each test class; in an instance field, for each test. Either way, faults
+ * end with their test, and brokers are back for the next. Without the extension, call {@link #start} and {@link #close}.
+ *
+ * <p>A method that waits throws an IllegalStateException after the builder's limit, or when a node has ended by itself.
+ */
+public final class GregorCluster
+        implements BeforeAllCallback,
+                BeforeEachCallback,
+                AfterTestExecutionCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                AutoCloseable {
+    private static final String STRINGS = "org.apache.kafka.common.serialization.String";
+
+    private final Shape shape;
+    private final List<Client.NewTopic> topics;
+    private final Duration limit;
+    private final Queue<InjectedFault> faults = new ConcurrentLinkedQueue<>();
+
+    @GuardedBy("this")
+    private @Nullable Lease lease;
+
+    @GuardedBy("this")
+    private boolean isClosed;
+
+    /** The class or test whose end closes the cluster. Nested classes and their tests come and go within it. */
+    @GuardedBy("this")
+    private String owner = "";
+
+    GregorCluster(Shape shape, List<Client.NewTopic> topics, Duration limit) {
+        this.shape = shape;
+        this.topics = topics;
+        this.limit = limit;
+    }
+
+    /** Returns a builder for one broker without security. */
+    public static GregorClusterBuilder builder() {
+        return new GregorClusterBuilder();
+    }
+
+    /**
+     * Starts the brokers, or takes over and wipes those of an earlier test, and creates the topics. If this cluster runs
+     * already, brings back its stopped and paused brokers. The first use of a cluster also starts it.
+     *
+     * @throws IllegalArgumentException if a topic or a plugin is refused
+     */
+    public synchronized GregorCluster start() {
+        isClosed = false;
+        lease().heal();
+        return this;
+    }
+
+    private synchronized Lease lease() {
+        if (isClosed) {
+            throw new IllegalStateException("the cluster is closed; use it only during its test, or call start()");
+        }
+        if (lease == null) {
+            lease = ClusterPool.SHARED.borrow(shape, topics, limit);
+        }
+        return lease;
+    }
+
+    /** The value for a client's {@code bootstrap.servers}, with all brokers. */
+    public String bootstrapServers() {
+        return servers(Shape.CLIENT);
+    }
+
+    private String servers(String listener) {
+        return lease().nodes.brokers().stream()
+                .map(node -> node.address(listener))
+                .collect(Collectors.joining(","));
+    }
+
+    /**
+     * The settings of a Java client: the addresses, TLS, and the login of the first user. Keys and values are strings, and a
+     * consumer begins at the earliest offset.
+     *
+     * @return a new map, which the caller may change
+     */
+    public Map<String, Object> clientConfig() {
+        return config(Shape.CLIENT, null);
+    }
+
+    /**
+     * Like {@link #clientConfig()}, for a client with the principal {@code User:user}.
+     *
+     * @throws IllegalArgumentException if it is none of the builder's users
+     */
+    public Map<String, Object> clientConfig(String user) {
+        return config(Shape.CLIENT, user);
+    }
+
+    /**
+     * Like {@link #clientConfig()}, for another listener.
+     *
+     * @throws IllegalArgumentException if it is none of the builder's listeners
+     */
+    public Map<String, Object> listenerConfig(String listener) {
+        return config(listener, null);
+    }
+
+    private Map<String, Object> config(String listener, @Nullable String user) {
+        Map<String, Object> config = new HashMap<>(lease().nodes.security.ofClient(listener, user));
+        config.put("bootstrap.servers", servers(listener));
+        config.put("auto.offset.reset", "earliest");
+        for (String part : List.of("key", "value")) {
+            config.put(part + ".serializer", STRINGS + "Serializer");
+            config.put(part + ".deserializer", STRINGS + "Deserializer");
+        }
+        return config;
+    }
+
+    /**
+     * The random password of a user, for all mechanisms.
+     *
+     * @throws IllegalArgumentException if it is none of the builder's users
+     */
+    public String password(String user) {
+        return lease().nodes.security.password(user);
+    }
+
+    /** Like {@link #write(String, String, String)}, without a key. */
+    public void write(String topic, String value) {
+        write(topic, null, value);
+    }
+
+    /**
+     * Stores a record in UTF-8 exactly once, and waits until all in-sync replicas have it. A missing topic is created as for a
+     * producer.
+     *
+     * @param key picks the partition that Java's producer would; null picks partition 0
+     * @param value null for a tombstone
+     * @throws IllegalArgumentException if the broker refuses the record
+     */
+    public void write(String topic, @Nullable String key, @Nullable String value) {
+        topic(topic)
+                .write(
+                        key == null ? null : key.getBytes(UTF_8),
+                        value == null ? null : value.getBytes(UTF_8),
+                        Map.of());
+    }
+
+    /** The values of the topic's {@linkplain Topic#records records}, read as UTF-8. That of a tombstone is null. */
+    public List<String> values(String topic) {
+        return topic(topic).records().stream().map(StoredRecord::value).toList();
+    }
+
+    /** A topic, with its records and its conditions. */
+    public Topic topic(String name) {
+        return new Topic(lease(), name);
+    }
+
+    /** A group, with its conditions. */
+    public Group group(String name) {
+        return new Group(lease(), name);
+    }
+
+    /** All brokers, in the order of their ids. */
+    public List<Broker> brokers() {
+        Lease held = lease();
+        return held.nodes.brokers().stream().map(node -> new Broker(held, node)).toList();
+    }
+
+    /**
+     * The broker with this id.
+     *
+     * @throws IllegalArgumentException unless the id is from 1 to the number of brokers
+     */
+    public Broker broker(int id) {
+        if (id < 1 || id > shape.brokers()) {
+            throw new IllegalArgumentException("broker=" + id + " must be from 1 to " + shape.brokers());
+        }
+        return brokers().get(id - 1);
+    }
+
+    /**
+     * The leader of a partition. Waits until the topic exists, and a running broker leads the partition.
+     *
+     * @throws IllegalArgumentException if the topic has no such partition
+     */
+    public Broker leaderOf(String topic, int partition) {
+        return running("a leader of partition=" + topic + "-" + partition, () -> {
+            List<Client.Partition> all = topic(topic).partitions();
+            if (partition < 0 || partition >= all.size()) {
+                throw new IllegalArgumentException(
+                        "partition=" + partition + " of topic=" + topic + " must be from 0 to " + (all.size() - 1));
+            }
+            return all.get(partition).leader();
+        });
+    }
+
+    /** The coordinator of a group. Waits until that is a running broker. */
+    public Broker coordinatorOf(String group) {
+        return running("a coordinator of group=" + group, () -> lease().client.coordinator(group));
+    }
+
+    private Broker running(String awaited, IntSupplier which) {
+        return lease().get(awaited, () -> {
+            int id = which.getAsInt();
+            NotYetException.unless(id > 0 && broker(id).isRunning(), "no running broker has taken over");
+            return broker(id);
+        });
+    }
+
+    /**
+     * Injects a fault, and waits until all running brokers have it.
+     *
+     * @throws IllegalArgumentException if the fault is wrong or impossible, such as a move without a second replica
+     */
+    public InjectedFault inject(Fault fault) {
+        InjectedFault injected = new InjectedFault(lease(), fault);
+        faults.add(injected);
+        injected.begin();
+        return injected;
+    }
+
+    /** Like {@link Broker#shell}, on the first running broker. */
+    public String shell(String... command) {
+        return broker(lease().anyBroker().id).shell(command);
+    }
+
+    /**
+     * Ends the faults of a test. The extension calls this itself.
+     *
+     * @param failure why the test has failed, or null. The nodes' logs are then kept, and a suppressed exception says where
+     */
+    public synchronized void endTest(@Nullable Throwable failure) {
+        if (lease == null) {
+            return;
+        }
+        if (failure != null && !(failure instanceof org.opentest4j.TestAbortedException)) {
+            failure.addSuppressed(new Note(lease.nodes.keepLogs()));
+        }
+        if (!faults.isEmpty()) {
+            lease.heal(); // a fault's count may be on a broker that is away
+        }
+        for (InjectedFault fault = faults.poll(); fault != null; fault = faults.poll()) {
+            fault.close();
+        }
+    }
+
+    /** Leaves the brokers to a later test. They end with the JVM at the latest. May be called more than once. */
+    @Override
+    public synchronized void close() {
+        try {
+            endTest(null);
+        } finally {
+            Optional.ofNullable(lease).ifPresent(ClusterPool.SHARED::giveBack);
+            faults.clear();
+            lease = null;
+            isClosed = true;
+            owner = "";
+        }
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        beforeEach(context);
+    }
+
+    @Override
+    public synchronized void beforeEach(ExtensionContext context) {
+        owner = owner.isEmpty() ? context.getUniqueId() : owner;
+        start();
+    }
+
+    /** Ends the faults before the test's own methods close its clients. */
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        endTest(null);
+    }
+
+    @Override
+    public synchronized void afterEach(ExtensionContext context) {
+        try {
+            endTest(context.getExecutionException().orElse(null));
+        } finally {
+            if (owner.equals(context.getUniqueId())) {
+                close();
+            }
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        afterEach(context);
+    }
+
+    /** A line below the failure of a test. */
+    private static final class Note extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Note(String line) {
+            super(line, null, false, false);
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.gregor.junit;
+
+import io.gregor.junit.client.NotYetException;
+import io.gregor.testkit.FreePorts;
+import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.Program;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** A node's home, ports and process. Shared: any thread reads its state; one at a time changes it. */
+final class Node {
+    private static final FreePorts PORTS = new FreePorts(10_300, 3_700);
+
+    private static final String REFUSAL = "gregor: ";
+
+    /** A killed JVM would leave its file of counters. {@code -Xshare} keeps the script from asking for a class archive. */
+    private static final Map<String, String> JVM = Map.of(
+            "GREGOR_HEAP_OPTS",
+            Program.SMALL_HEAP,
+            "GREGOR_OPTS",
+            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -Xshare:auto");
+
+    enum State {
+        STOPPED,
+        RUNNING,
+        PAUSED
+    }
+
+    final int id;
+
+    private final Workspace workspace;
+    private final NodeProcess process;
+    private final Map<String, FreePorts.Reserved> ports = new LinkedHashMap<>();
+    private volatile State state = State.STOPPED;
+    private volatile int consoleCharsAtLaunch;
+
+    Node(int id, Path home, List<String> listeners, Workspace workspace) {
+        this.id = id;
+        this.workspace = workspace;
+        listeners.forEach(listener -> ports.put(listener, PORTS.reserve()));
+        List<String> prefix = new ArrayList<>(List.of("env"));
+        System.getenv().keySet().stream()
+                .filter(name -> isMeantForTheTest(name) && !JVM.containsKey(name))
+                .forEach(name -> prefix.addAll(List.of("-u", name)));
+        prefix.add("bash");
+        process = NodeProcess.unwatched(home, prefix);
+    }
+
+    /** Such a variable would give every node the test's agents, or the application's idea of Kafka. */
+    static boolean isMeantForTheTest(String variable) {
+        return variable.matches(
+                "(KAFKA|GREGOR)_.*|JMX_PORT|LOG_DIR|CLASSPATH|EXTRA_ARGS|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS");
+    }
+
+    Path home() {
+        return process.home();
+    }
+
+    int port(String listener) {
+        return Objects.requireNonNull(ports.get(listener)).port();
+    }
+
+    String address(String listener) {
+        return "127.0.0.1:" + port(listener);
+    }
+
+    boolean isBroker() {
+        return ports.containsKey(Shape.INTERNAL);
+    }
+
+    boolean isController() {
+        return ports.containsKey(Shape.CONTROLLER);
+    }
+
+    State state() {
+        return state;
+    }
+
+    void configure(Map<String, String> common, List<Path> plugins) throws IOException {
+        Properties settings = new Properties();
+        settings.putAll(common);
+        settings.setProperty("node.id", Integer.toString(id));
+        settings.setProperty(
+                "process.roles", !isController() ? "broker" : isBroker() ? "broker,controller" : "controller");
+        settings.setProperty(
+                "listeners",
+                ports.keySet().stream()
+                        .map(name -> name + "://" + address(name))
+                        .collect(Collectors.joining(",")));
+        Files.createDirectories(home().resolve("deploy"));
+        plugins.forEach(this::deploy);
+        Files.createFile(config(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (OutputStream out = Files.newOutputStream(config())) {
+            settings.store(out, null);
+        }
+    }
+
+    /** The node sees the whole jar or none of it. One that is there already stays. */
+    void deploy(Path jar) {
+        Path file = home().resolve("deploy").resolve(jar.getFileName());
+        try {
+            if (!Files.exists(file)) {
+                Files.move(
+                        Files.copy(jar, home().resolve(UUID.randomUUID() + ".part")),
+                        file,
+                        StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
+        }
+    }
+
+    int deployedJars() {
+        return home().resolve("deploy").toFile().list((folder, name) -> name.endsWith(".jar")).length;
+    }
+
+    private Path config() {
+        return home().resolve("server.properties");
+    }
+
+    /** Starts or resumes the process, and returns at once. */
+    void run() {
+        if (state == State.PAUSED) {
+            process.signal("CONT");
+        } else if (state == State.STOPPED) {
+            consoleCharsAtLaunch = process.consoleText().length();
+            workspace.watch(
+                    process.start(Program.gregor(workspace.distribution()).withEnvironment(JVM), config(), List.of()));
+        }
+        state = State.RUNNING;
+    }
+
+    void checkStarted() {
+        NotYetException.unless(console().contains("Gregor is ready"), "node=" + id + " is starting");
+    }
+
+    /** Why the process has ended, if it should run. */
+    Optional<String> failure() {
+        if (state == State.STOPPED
+                || process.isAlive()
+                || state == State.STOPPED) { // another thread may stop it meanwhile
+            return Optional.empty();
+        }
+        String console = console();
+        String reason = console.lines()
+                .filter(line -> line.startsWith(REFUSAL))
+                .map(line -> line.substring(REFUSAL.length()))
+                .reduce((one, other) -> one + "; " + other)
+                .orElse(console.substring(Math.max(0, console.length() - 500)).strip());
+        return Optional.of("node=" + id + " has ended: " + reason);
+    }
+
+    private String console() {
+        return process.consoleText().substring(consoleCharsAtLaunch);
+    }
+
+    void pause() {
+        if (state == State.STOPPED) {
+            throw new IllegalStateException("broker=" + id + " is stopped, and cannot be paused; start it first");
+        }
+        state = State.PAUSED;
+        process.signal("STOP");
+    }
+
+    void stop(Duration limit) {
+        if (state == State.PAUSED) {
+            run();
+        }
+        state = State.STOPPED;
+        process.terminate();
+        try {
+            process.awaitEnd(limit);
+        } finally {
+            process.kill();
+        }
+    }
+
+    void kill() {
+        state = State.STOPPED;
+        process.kill();
+    }
+
+    void close() {
+        kill();
+        ports.values().forEach(FreePorts.Reserved::close);
+    }
+}

@@ -1,0 +1,150 @@
+package io.gregor.junit;
+
+import io.gregor.junit.client.Client;
+import io.gregor.testkit.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster's certificate and passwords, and the settings with which nodes and clients use them. Immutable. */
+final class Security {
+    private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
+    private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required;";
+
+    private final Shape shape;
+    private final Path keyStore;
+    private final Path certificate;
+    private final String secret = UUID.randomUUID().toString();
+    private final Map<String, String> passwords = new LinkedHashMap<>();
+
+    Security(Shape shape, Path folder) throws IOException {
+        this.shape = shape;
+        keyStore = folder.resolve("key.p12");
+        certificate = folder.resolve("certificate.pem");
+        shape.users().forEach(user -> passwords.put(user, UUID.randomUUID().toString()));
+        if (shape.hasTls()) {
+            makeCertificate();
+        }
+    }
+
+    private void makeCertificate() throws IOException {
+        String options = "-genkeypair -alias node -keyalg EC -dname CN=localhost -ext san=dns:localhost,ip:127.0.0.1"
+                + " -startdate -1d -validity 30 -storepass:env SECRET -J-XX:TieredStopAtLevel=1";
+        ProcessBuilder keytool = new ProcessBuilder(Commands.jdkTool("keytool"), "-keystore", keyStore.toString());
+        keytool.command().addAll(List.of(options.split(" ", -1)));
+        keytool.environment().keySet().removeIf(Node::isMeantForTheTest);
+        keytool.environment().put("SECRET", secret);
+        Commands.run(keytool);
+        try {
+            byte[] bytes = KeyStore.getInstance(keyStore.toFile(), secret.toCharArray())
+                    .getCertificate("node")
+                    .getEncoded();
+            String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
+            Files.writeString(certificate, "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
+        } catch (GeneralSecurityException unreadable) {
+            throw new IOException(unreadable);
+        }
+    }
+
+    Map<String, String> passwords() {
+        return Collections.unmodifiableMap(passwords);
+    }
+
+    String password(String user) {
+        String password = passwords.get(user);
+        if (password == null) {
+            throw new IllegalArgumentException(
+                    "user=" + user + " must be one of " + shape.users() + "; the builder's users() adds one");
+        }
+        return password;
+    }
+
+    /** With ACLs, the nodes log in too, so that anonymous clients need not be super users. Otherwise it is empty. */
+    String ownPassword() {
+        return shape.acls().isEmpty() ? "" : secret;
+    }
+
+    Map<String, String> ofNodes() {
+        Map<String, String> settings = new TreeMap<>();
+        Map<String, String> protocols = new TreeMap<>(shape.listeners());
+        protocols.forEach((listener, protocol) -> {
+            if (protocol.startsWith("SASL")) {
+                settings.put(prefix(listener) + "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+                settings.put(prefix(listener) + "plain.sasl.jaas.config", PLAIN + accounts(passwords));
+                settings.put(prefix(listener) + "scram-sha-256.sasl.jaas.config", SCRAM);
+                settings.put(prefix(listener) + "scram-sha-512.sasl.jaas.config", SCRAM);
+            }
+        });
+        for (String own : List.of(Shape.INTERNAL, Shape.CONTROLLER)) {
+            protocols.put(own, shape.acls().isEmpty() ? "PLAINTEXT" : "SASL_PLAINTEXT");
+        }
+        if (!shape.acls().isEmpty()) {
+            addAuthorizer(settings);
+        }
+        if (shape.hasTls()) {
+            settings.put("ssl.keystore.location", keyStore.toString());
+            settings.put("ssl.keystore.type", "PKCS12");
+            settings.put("ssl.keystore.password", secret);
+        }
+        settings.put("gregor.cluster.secret", secret);
+        settings.put(
+                "listener.security.protocol.map",
+                protocols.entrySet().stream()
+                        .map(one -> one.getKey() + ":" + one.getValue())
+                        .collect(Collectors.joining(",")));
+        return settings;
+    }
+
+    private void addAuthorizer(Map<String, String> settings) {
+        String login = login(Client.USER, secret) + accounts(Map.of(Client.USER, secret));
+        settings.put(prefix(Shape.INTERNAL) + "plain.sasl.jaas.config", login);
+        settings.put(prefix(Shape.CONTROLLER) + "plain.sasl.jaas.config", login);
+        settings.put("sasl.enabled.mechanisms", "PLAIN");
+        settings.put("sasl.mechanism.inter.broker.protocol", "PLAIN");
+        settings.put("sasl.mechanism.controller.protocol", "PLAIN");
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("super.users", "User:" + Client.USER);
+    }
+
+    /** Without a user, a listener with SASL gets the first. */
+    Map<String, String> ofClient(String listener, @Nullable String user) {
+        String protocol = shape.protocol(listener);
+        Map<String, String> settings = new TreeMap<>(Map.of("security.protocol", protocol));
+        if (protocol.endsWith("SSL")) {
+            settings.put("ssl.truststore.type", "PEM");
+            settings.put("ssl.truststore.location", certificate.toString());
+        }
+        if (protocol.startsWith("SASL") || user != null) {
+            String name = user == null ? shape.users().get(0) : user;
+            settings.put("sasl.mechanism", "PLAIN");
+            settings.put("sasl.jaas.config", login(name, password(name)) + ";");
+        }
+        return settings;
+    }
+
+    private static String prefix(String listener) {
+        return "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
+    }
+
+    private static String login(String user, String password) {
+        return PLAIN + " username=\"" + user + "\" password=\"" + password + "\"";
+    }
+
+    private static String accounts(Map<String, String> passwords) {
+        return passwords.entrySet().stream()
+                .map(user -> " user_" + user.getKey() + "=\"" + user.getValue() + "\"")
+                .collect(Collectors.joining("", "", ";"));
+    }
+}

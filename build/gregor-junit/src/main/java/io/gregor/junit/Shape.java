@@ -1,0 +1,37 @@
+package io.gregor.junit;
+
+import io.gregor.junit.client.Client;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * All that a cluster is started with. Tests with equal shapes can use one cluster in turn. Immutable.
+ *
+ * @param listeners the security protocols by name, with {@link #CLIENT}
+ * @param plugins names of those in the box, and absolute paths of jars
+ */
+record Shape(
+        int brokers,
+        Map<String, String> settings,
+        Map<String, String> listeners,
+        List<String> users,
+        List<Client.Acl> acls,
+        List<String> plugins) {
+    static final String CLIENT = "CLIENT";
+    static final String INTERNAL = "INTERNAL";
+    static final String CONTROLLER = "CONTROLLER";
+
+    boolean hasTls() {
+        return listeners.values().stream().anyMatch(protocol -> protocol.endsWith("SSL"));
+    }
+
+    String protocol(String listener) {
+        String protocol = listeners.get(listener);
+        if (protocol == null) {
+            throw new IllegalArgumentException("listener=" + listener + " must be one of "
+                    + new TreeSet<>(listeners.keySet()) + "; the builder's listener() adds one");
+        }
+        return protocol;
+    }
+}
