@@ -76,6 +76,9 @@ public final class GregorConfigs {
     /** The addresses for probes, metrics and the console, such as {@code http://127.0.0.1:9404}. */
     public static final String HTTP_LISTENERS_CONFIG = "gregor.http.listeners";
 
+    /** Whether the active controller fences a broker whose process is gone before its session expires. */
+    public static final String EARLY_FENCING_ENABLE_CONFIG = "gregor.early.fencing.enable";
+
     private static final int SHORTEST_SECRET = 16;
 
     private static final ConfigDef DEFINITION = HeapShare.addTo(new ConfigDef())
@@ -103,6 +106,12 @@ public final class GregorConfigs {
                                     + " characters, such as the output of openssl rand -hex 32"),
                     ConfigDef.Importance.MEDIUM,
                     "The same on all nodes. Without it, a node installs no code that another node sends.")
+            .define(
+                    EARLY_FENCING_ENABLE_CONFIG,
+                    ConfigDef.Type.BOOLEAN,
+                    true,
+                    ConfigDef.Importance.MEDIUM,
+                    "Whether the active controller fences a broker whose process is gone before its session expires.")
             .define(
                     LISTENER_DRAIN_TIMEOUT_MS_CONFIG,
                     ConfigDef.Type.LONG,

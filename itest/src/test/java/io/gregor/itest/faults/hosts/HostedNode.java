@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class HostedNode implements Node {
     private final Set<Process> mayEnd = ConcurrentHashMap.newKeySet();
     private final NodeProcess node;
     private boolean isRetired;
+    private volatile Instant startedAt = Instant.MAX;
 
     HostedNode(int id, Testbed testbed, Program program, List<Part> parts) {
         this.id = id;
@@ -70,12 +72,17 @@ final class HostedNode implements Node {
         if (isAlive() || isRetired) {
             return;
         }
+        startedAt = Instant.now();
         Path config = writeConfig();
         Map<String, String> environment = new HashMap<>();
         parts.forEach(part -> part.environment(this, environment));
         node.start(program.withEnvironment(environment), config, List.of())
                 .onExit()
                 .thenAccept(this::ended);
+    }
+
+    boolean hasRunSince(Instant time) {
+        return isAlive() && startedAt.isBefore(time);
     }
 
     private void ended(Process ended) {

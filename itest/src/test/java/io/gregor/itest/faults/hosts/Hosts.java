@@ -31,6 +31,7 @@ public final class Hosts implements Testbed {
     private final List<HostedNode> nodes = new CopyOnWriteArrayList<>();
     private final AtomicInteger lastId = new AtomicInteger();
     private final Map<Node, LiveHeap> heaps = new HashMap<>();
+    private final EarlyFencings fencings = new EarlyFencings();
     private final Admin admin;
     private volatile Optional<Instant> calmSince = Optional.of(Instant.now());
 
@@ -75,14 +76,15 @@ public final class Hosts implements Testbed {
         }
     }
 
-    /** Judges the full collections since the last call. Only the main thread calls this. */
-    public void checkHeaps() {
+    /** Judges the full collections and early fencings since the last call. Only the main thread calls this. */
+    public void checkLogs() {
         nodes.forEach(node -> heap(node).check());
+        fencings.check(nodes, timeline);
     }
 
     /** Has each voter that runs make a full collection, and judges and notes what is left. Main thread only. */
     public void measureHeaps() {
-        checkHeaps();
+        checkLogs();
         List<Node> waiting = new ArrayList<>(voters());
         // The JVM skips the collection while a thread is in certain native calls, so the signal is repeated.
         Waits.soon()

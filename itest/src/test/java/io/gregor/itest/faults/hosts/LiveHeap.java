@@ -4,6 +4,7 @@ import io.gregor.itest.faults.Timeline;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /**
  * Owned by the main thread. Judges what full collections leave of one node's heap. It only reads the JVM's log, so it
@@ -16,21 +17,24 @@ final class LiveHeap {
     /** Of 512. The old generation has about 170 at first, and 340 at most. */
     static final int LIMIT_MB = 200;
 
+    /** The megabytes that a full collection has left. */
+    private static final Pattern FULL = Pattern.compile("Pause Full .* \\d+M->(\\d+)M\\(\\d+M\\)");
+
     private final String node;
-    private final CollectionLog log;
+    private final LoggedNumbers log;
     private final Timeline timeline;
     private int mostMb;
 
     LiveHeap(String node, Path console, Timeline timeline) {
         this.node = node;
         this.timeline = timeline;
-        log = new CollectionLog(console);
+        log = new LoggedNumbers(console, FULL);
     }
 
     /** Reports the first excess. Returns the latest live heap, if there was a full collection since the last call. */
     OptionalInt check() {
         OptionalInt latestMb = OptionalInt.empty();
-        for (int liveMb : log.takeLiveMb()) {
+        for (int liveMb : log.take()) {
             if (liveMb > LIMIT_MB && mostMb <= LIMIT_MB) {
                 timeline.finding(
                         "heap-filled",

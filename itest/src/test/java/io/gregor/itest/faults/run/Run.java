@@ -88,7 +88,7 @@ final class Run {
         follow(
                 Schedule.ofFaults(selection.faults(), hosts.seed()),
                 step -> check("not-healed", () -> makeFault(step)),
-                hosts::checkHeaps);
+                hosts::checkLogs);
         check("not-healed", this::awaitHealing);
         check("change-hangs", () -> changes.orTimeout(5, TimeUnit.MINUTES).join());
         if (!timeline.findings().isEmpty()) {

@@ -10,25 +10,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Owned by the main thread. Follows the full collections in a file to which JVMs append with {@code -Xlog:gc}. */
-final class CollectionLog {
-    private static final Pattern FULL = Pattern.compile("Pause Full .* \\d+M->(\\d+)M\\(\\d+M\\)");
+/** Owned by the main thread. Follows a file to which a node appends. */
+final class LoggedNumbers {
+    private final Pattern line;
 
     private final Path file;
     private long position;
 
-    CollectionLog(Path file) {
+    LoggedNumbers(Path file, Pattern line) {
+        this.line = line;
         this.file = file;
     }
 
-    /** The megabytes that each full collection since the last call has left. */
-    List<Integer> takeLiveMb() {
+    /** The number in each matching line since the last call. */
+    List<Integer> take() {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(position);
             String text = new String(in.readAllBytes(), ISO_8859_1);
             String lines = text.substring(0, text.lastIndexOf('\n') + 1);
             position += lines.length();
-            return FULL.matcher(lines)
+            return line.matcher(lines)
                     .results()
                     .map(found -> Integer.valueOf(found.group(1)))
                     .toList();
