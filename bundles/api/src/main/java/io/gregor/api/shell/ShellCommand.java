@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * </ul>
  *
  * <p>Several threads of the shell and of HTTP may call it at once. It may block; the shell interrupts it after five
- * minutes. To fail with one line, it throws {@link IllegalArgumentException} or one of Kafka's {@code ApiException}s.
+ * minutes without a line of progress. To fail with one line, it throws {@link IllegalArgumentException} or one of Kafka's {@code ApiException}s.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -49,6 +49,7 @@ final class CommandConnection implements Runnable {
     private final SocketChannel channel;
     private final CommandLine runner;
     private final Duration timeLimit;
+    private final ReplyOutput reply;
 
     @GuardedBy("this")
     private Stage stage = Stage.WAITING;
@@ -60,6 +61,7 @@ final class CommandConnection implements Runnable {
         this.channel = channel;
         this.runner = runner;
         this.timeLimit = timeLimit;
+        reply = new ReplyOutput(channel, OUTPUT_LIMIT_BYTES);
     }
 
     synchronized boolean isDone() {
@@ -70,7 +72,7 @@ final class CommandConnection implements Runnable {
     public void run() {
         begin();
         try (channel) {
-            serve(Channels.newInputStream(channel), new ReplyOutput(channel, OUTPUT_LIMIT_BYTES));
+            serve(Channels.newInputStream(channel), reply);
         } catch (IOException gone) {
             LOGGER.debug("console client went away", gone);
         } finally {
@@ -125,6 +127,9 @@ final class CommandConnection implements Runnable {
                 return timeLimit;
             }
             case READING, TIMED -> {
+                if (reply.hasProgressed()) {
+                    return timeLimit;
+                }
                 stage = Stage.OVERDUE;
                 if (worker != null) {
                     worker.interrupt();

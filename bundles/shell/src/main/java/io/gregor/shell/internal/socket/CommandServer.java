@@ -52,7 +52,7 @@ public final class CommandServer implements AutoCloseable {
     /**
      * Binds the socket and serves it.
      *
-     * @param timeLimit how long a command may run before it is interrupted
+     * @param timeLimit how long a command may run without output before it is interrupted
      * @throws IOException if the socket cannot be bound
      */
     public CommandServer(SocketFile file, Duration timeLimit, CommandLine runner) throws IOException {

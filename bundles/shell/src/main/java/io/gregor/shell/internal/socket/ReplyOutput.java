@@ -40,6 +40,9 @@ final class ReplyOutput extends OutputStream {
 
     private volatile boolean isGone;
 
+    @GuardedBy("lock")
+    private long seenBytes;
+
     ReplyOutput(WritableByteChannel client, int limitBytes) {
         this.client = client;
         this.limitBytes = limitBytes;
@@ -135,5 +138,14 @@ final class ReplyOutput extends OutputStream {
             unsent.writeBytes(afterStatus.toByteArray());
         }
         flush();
+    }
+
+    /** Whether the command has written since the last call, to a client that is still there. */
+    boolean hasProgressed() {
+        synchronized (lock) {
+            long before = seenBytes;
+            seenBytes = (long) limitBytes - room + Math.max(0, afterStatus.size() - 1);
+            return !isGone && seenBytes > before;
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -117,5 +118,22 @@ class ReplyOutputTest {
     private void print(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         output.write(bytes, 0, bytes.length);
+    }
+
+    @Test
+    void onlyOutputThatAClientCanGetIsProgress() throws IOException {
+        var channel = Channels.newChannel(new ByteArrayOutputStream());
+        ReplyOutput reply = new ReplyOutput(channel, 10);
+        reply.separateErrors();
+        assertThat(reply.hasProgressed()).isFalse();
+
+        reply.write('a');
+        assertThat(reply.hasProgressed()).isTrue();
+        assertThat(reply.hasProgressed()).isFalse();
+
+        channel.close();
+        reply.write('b');
+        reply.flush();
+        assertThat(reply.hasProgressed()).isFalse();
     }
 }
