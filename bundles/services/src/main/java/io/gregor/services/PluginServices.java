@@ -2,10 +2,12 @@ package io.gregor.services;
 
 import io.gregor.api.cluster.Clients;
 import io.gregor.api.cluster.ClusterAdmin;
+import io.gregor.api.cluster.ClusterHealth;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.cluster.ClusterTask;
 import io.gregor.api.cluster.Topics;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.handover.Slot;
@@ -51,6 +53,9 @@ public final class PluginServices implements OwnNode {
     private volatile boolean isReady;
     private volatile boolean isStopped;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Peers peers;
+
     @Activate
     public PluginServices(@Reference Handover handover, @Reference NodeConfig config) {
         this.config = config;
@@ -66,6 +71,7 @@ public final class PluginServices implements OwnNode {
     void start() {
         client.takeOver();
         lasting.offer(ClusterMetadata.class, new ImageMetadata(this), Map.of());
+        lasting.offer(ClusterHealth.class, () -> HealthReports.ask(peers), Map.of());
         lasting.offer(Clients.class, rules, Map.of());
         lasting.offer(ClusterAdmin.class, client.admin(), Map.of());
         lasting.offer(ClusterState.class, client.states(), Map.of());

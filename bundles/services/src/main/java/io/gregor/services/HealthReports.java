@@ -1,0 +1,71 @@
+package io.gregor.services;
+
+import io.gregor.api.cluster.ClusterHealth;
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.dispatch.DispatchView;
+import io.gregor.internal.plugin.Updates;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Both ends of the call behind {@link ClusterHealth}. Shared: any thread. */
+@Component(property = PeerOperation.NAME + "=" + HealthReports.OPERATION)
+public final class HealthReports implements PeerOperation {
+    static final String OPERATION = "node.health";
+
+    private static final Duration LIMIT = Duration.ofSeconds(3);
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Updates updates;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable DispatchView dispatch;
+
+    static CompletionStage<Map<Integer, ClusterHealth.Report>> ask(@Nullable Peers peers) {
+        if (peers == null) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        Map<Integer, ClusterHealth.Report> reports = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(peers.nodes().stream()
+                        .filter(node -> node.isGregor() && !node.isFenced())
+                        .map(node -> peers.call(node.id(), OPERATION, new byte[0], LIMIT)
+                                .thenApply(ByteBuffer::wrap)
+                                .thenAccept(bytes -> reports.put(
+                                        node.id(),
+                                        new ClusterHealth.Report(bytes.get() != 0, bytes.getLong(), bytes.getLong()))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((all, unanswered) -> Map.copyOf(reports));
+    }
+
+    @Override
+    public boolean needsSecret(String operation) {
+        return false;
+    }
+
+    /** The service of updates is absent only while its own bundle is replaced. */
+    @Override
+    public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
+        boolean isUpdating = Optional.ofNullable(updates)
+                .map(service -> !service.progress().isEmpty())
+                .orElse(true);
+        DispatchView.ApiTotals produced = Optional.ofNullable(dispatch)
+                .map(view -> view.totals().get(ApiKeys.PRODUCE.name))
+                .orElse(new DispatchView.ApiTotals(0, Map.of(), 0));
+        return CompletableFuture.completedFuture(ByteBuffer.allocate(1 + 2 * Long.BYTES)
+                .put((byte) (isUpdating ? 1 : 0))
+                .putLong(produced.requests())
+                .putLong(produced.timeNs())
+                .array());
+    }
+}
