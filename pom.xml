@@ -55,6 +55,7 @@
     <module>bundles/guardrails</module>
     <module>bundles/transforms</module>
     <module>bundles/faults</module>
+    <module>bundles/balance</module>
     <module>bundles/example-echo</module>
     <module>bundles/example-masking</module>
     <module>bundles/example-audit</module>

@@ -257,6 +257,7 @@
         <include>io.gregor:guardrails</include>
         <include>io.gregor:transforms</include>
         <include>io.gregor:faults</include>
+        <include>io.gregor:balance</include>
       </includes>
     </dependencySet>
 

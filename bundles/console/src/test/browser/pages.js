@@ -356,6 +356,29 @@ test('the curves have the history of the node, with a mark for each change', asy
   await look('requests');
 });
 
+test('a fault shows with its hits, and a button ends it', async () => {
+  await node.shell('plugin:enable faults');
+  await goTo('Plugins');
+  await node.shell('fault:set slow delay=100ms --api Produce --topic clicks --times 7');
+  kcat('1\n', '-P', '-t', 'clicks');
+  await sees(panel('Faults').getByRole('row').filter({hasText: 'delay=100ms'}), 'topic=clicks');
+  await look('faults');
+  await press(panel('Faults'), 'Unset');
+  await apply('changed on all nodes');
+  await node.shell('plugin:disable faults');
+});
+
+test('balance draws the brokers, and its button gives an order', async () => {
+  await node.shell('plugin:enable balance');
+  await sees(panel('Balance'), 'as even as it can be');
+  await press(panel('Balance'), 'Balance');
+  await apply('ordered');
+  await sees(panel('Moves'), 'balance done');
+  await look('balance');
+  await node.shell('plugin:disable balance');
+  await goTo('Requests');
+});
+
 test('a user without ACLs logs in, sees no node and gets no button', async () => {
   const tab = await newTab();
   await tab.goto(`${node.origin}/console/#cluster`);

@@ -110,7 +110,7 @@ class ImportRuleTest {
 
     /** What these lack, strangers lack too. The manifest also covers their copies of shared helpers. */
     @ParameterizedTest
-    @ValueSource(strings = {"contracts", "guardrails", "transforms", "faults"})
+    @ValueSource(strings = {"contracts", "guardrails", "transforms", "faults", "balance"})
     void shippedPluginsImportOnlyThePublicApi(String bundle) throws IOException {
         noClasses()
                 .that()

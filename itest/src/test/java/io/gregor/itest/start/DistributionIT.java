@@ -74,7 +74,7 @@ class DistributionIT {
         }
 
         assertThat(listed)
-                .filteredOn(jar -> !jar.matches("(example|contracts|guardrails|transforms|faults)-.*"))
+                .filteredOn(jar -> !jar.matches("(example|contracts|guardrails|transforms|faults|balance)-.*"))
                 .containsExactlyInAnyOrderElementsOf(jars());
     }
 

@@ -5,6 +5,7 @@ import io.gregor.itest.faults.Fault;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Result;
 import io.gregor.itest.faults.Timeline;
+import io.gregor.itest.faults.changes.BalanceChanges;
 import io.gregor.itest.faults.changes.Changes;
 import io.gregor.itest.faults.changes.DeadLetterChanges;
 import io.gregor.itest.faults.changes.RecordFilterChanges;
@@ -62,7 +63,8 @@ public final class Main {
                 new Recreation(),
                 new Tiering(),
                 new RecordFilterChanges(),
-                new DeadLetterChanges());
+                new DeadLetterChanges(),
+                new BalanceChanges());
     }
 
     private static void list(String title, Function<Part, List<Fault>> kinds) {

@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.trial;
 
 import io.gregor.api.RequestHandler;
+import io.gregor.api.shell.CommandProvider;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import java.util.List;
@@ -33,7 +34,7 @@ final class TrialEligibility {
                         "put it into a bundle of its own");
             }
         }
-        if (own.stream().noneMatch(OfferedService::isDispatched)) {
+        if (own.stream().noneMatch(service -> service.isDispatched() || service.isA(CommandProvider.class))) {
             throw new RefusedChangeException(
                     "it has neither a handler nor a filter: nothing of it can be tried on a share of the connections",
                     "copy it into deploy/");

@@ -76,7 +76,7 @@ class UpdateHeadersTest {
         try (Stream<Path> folders = Files.list(ROOT.resolve("bundles"))) {
             return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
                     .map(folder -> folder.getFileName().toString())
-                    .filter(name -> !name.matches("example-.*|contracts|guardrails|transforms|faults"))
+                    .filter(name -> !name.matches("example-.*|contracts|guardrails|transforms|faults|balance"))
                     .toList();
         }
     }

@@ -1,0 +1,134 @@
+package io.gregor.balance;
+
+import io.gregor.balance.plan.Goal;
+import io.gregor.shared.rules.Words;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.common.config.ConfigDef.Range;
+import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plugin's settings, which also hold what the commands have ordered. Immutable.
+ *
+ * @param order as {@link #order(Goal)} writes it; empty if there is none
+ */
+record Wishes(
+        String order,
+        boolean isPaused,
+        Set<Integer> leaving,
+        Set<Integer> demoted,
+        int moves,
+        long bytesPerSecond,
+        int reservePercent) {
+    static final String PREFIX = "balance.";
+    static final String ORDER = PREFIX + "order";
+    static final String PAUSED = PREFIX + "paused";
+    static final String LEAVING = PREFIX + "leaving";
+    static final String DEMOTED = PREFIX + "demoted";
+
+    private static final String MOVES = PREFIX + "max.moves";
+    private static final String RATE = PREFIX + "max.bytes.per.second";
+    private static final String RESERVE = PREFIX + "reserve.percent";
+
+    static final ConfigDef KEYS = new ConfigDef()
+            .define(MOVES, Type.INT, 4, Range.between(1, 100), Importance.MEDIUM, "How many partitions move at a time.")
+            .define(
+                    RATE,
+                    Type.LONG,
+                    50L << 20,
+                    Range.between(1024, 1L << 40),
+                    Importance.MEDIUM,
+                    "What a broker copies, beside the new records of those partitions.")
+            .define(
+                    RESERVE,
+                    Type.INT,
+                    10,
+                    Range.between(0, 99),
+                    Importance.MEDIUM,
+                    "The share of each disk that moves leave free.")
+            .define(ORDER, Type.STRING, "", Importance.LOW, "The work in progress; the commands set it.")
+            .define(PAUSED, Type.BOOLEAN, false, Importance.LOW, "Set by balance:pause.")
+            .define(LEAVING, Type.LIST, "", Importance.LOW, "Set by node:decommission.")
+            .define(DEMOTED, Type.LIST, "", Importance.LOW, "Set by node:demote.");
+
+    static Wishes of(AbstractConfig values) {
+        try {
+            Wishes wishes = new Wishes(
+                    values.getString(ORDER),
+                    values.getBoolean(PAUSED),
+                    ids(values.getList(LEAVING)),
+                    ids(values.getList(DEMOTED)),
+                    values.getInt(MOVES),
+                    values.getLong(RATE),
+                    values.getInt(RESERVE));
+            var unused = wishes.order.isEmpty() ? null : goal(wishes.order);
+            return wishes;
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigException(wrong.getMessage());
+        }
+    }
+
+    static Set<Integer> ids(List<String> words) {
+        Set<Integer> ids = new TreeSet<>();
+        for (String word : words) {
+            if (!word.matches("\\d{1,9}")) {
+                throw new IllegalArgumentException("node=" + word + " must be the id of a broker; node:list shows all");
+            }
+            ids.add(Integer.parseInt(word));
+        }
+        return Collections.unmodifiableSet(ids);
+    }
+
+    /** Its last word tells it from an earlier order with the same goal. */
+    static String order(Goal goal) {
+        return Words.of(goal.kind()) + (goal.factor() > 0 ? " " + goal.topicId() + " " + goal.factor() : "") + " "
+                + Uuid.randomUuid();
+    }
+
+    static Goal goal(String order) {
+        if (!order.matches("(balance|decommission|demote|replicas \\S+ [1-9]\\d{0,3}) \\S+")) {
+            throw new IllegalArgumentException(
+                    ORDER + "=" + order + " is no order; leave this key to commands such as cluster:balance");
+        }
+        String[] words = order.split(" ", -1);
+        Goal.Kind kind = Words.parse(Goal.Kind.class, ORDER, words[0]);
+        return words.length == 2
+                ? Goal.of(kind)
+                : new Goal(kind, Uuid.fromString(words[1]), Integer.parseInt(words[2]));
+    }
+
+    static Set<Integer> with(Set<Integer> ids, Collection<Integer> more) {
+        return Stream.concat(ids.stream(), more.stream()).collect(Collectors.toSet());
+    }
+
+    /** The value of a list without some ids; null if none is left. */
+    static @Nullable String text(Set<Integer> ids, Collection<Integer> without) {
+        return ids.stream()
+                .filter(id -> !without.contains(id))
+                .sorted()
+                .map(String::valueOf)
+                .reduce((one, other) -> one + "," + other)
+                .orElse(null);
+    }
+
+    /** The values with which these brokers are neither leaving nor demoted. */
+    Map<String, @Nullable String> released(Set<Integer> ids) {
+        Map<String, @Nullable String> values = new HashMap<>();
+        values.put(LEAVING, text(leaving, ids));
+        values.put(DEMOTED, text(demoted, ids));
+        return values;
+    }
+}

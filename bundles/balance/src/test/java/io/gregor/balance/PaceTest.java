@@ -1,0 +1,46 @@
+package io.gregor.balance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.api.cluster.ClusterHealth;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PaceTest {
+    private final Pace pace = new Pace();
+    private long requests;
+    private long timeNs;
+
+    @Test
+    void slowsDownWhileProducersWaitLongerAndRecovers() {
+        assertThat(Stream.of(4, 4, 4, 4, 4, 5, 8, 8, 8, 8, 8, 4, 4).map(this::after))
+                .containsExactly(4L, 4L, 8L, 8L, 16L, 16L, 8L, 4L, 2L, 1L, 1L, 1L, 2L);
+    }
+
+    @Test
+    void aNodeThatCountsFromZeroAgainIsNotWorse() {
+        after(4);
+        after(4);
+        requests = 0;
+        timeNs = 0;
+
+        assertThat(after(100)).isEqualTo(8);
+    }
+
+    @Test
+    void anUpdateLastsOverThePauseBetweenTwoNodes() {
+        pace.observe(Map.of(1, new ClusterHealth.Report(true, 0, 0)), 0);
+        pace.observe(Map.of(), 3_000);
+
+        assertThat(pace.isUpdating(14_999)).isTrue();
+        assertThat(pace.isUpdating(15_000)).isFalse();
+    }
+
+    private long after(int meanMs) {
+        requests += 100;
+        timeNs += 100L * meanMs * 1_000_000;
+        pace.observe(Map.of(1, new ClusterHealth.Report(false, requests, timeNs)), 0);
+        return pace.of(16);
+    }
+}

@@ -1,0 +1,92 @@
+package io.gregor.itest.faults.changes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.faults.Fault;
+import io.gregor.itest.faults.Node;
+import io.gregor.itest.faults.Part;
+import io.gregor.itest.faults.Testbed;
+import io.gregor.itest.shipped.Balancing;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.utils.Time;
+
+/** Has the plugin {@code balance} fill a fourth broker, and empty it again. Owned by the thread of the changes. */
+public final class BalanceChanges implements Part {
+    private static final String CHANGE = "balance";
+
+    private Testbed testbed;
+    private Steps steps;
+    private boolean isFilled;
+
+    @Override
+    public List<Fault> changes(boolean isKafka) {
+        return isKafka
+                ? List.of()
+                : List.of(new Fault(CHANGE, (same, random) -> Fault.Effect.done(steps.change(this::turn))));
+    }
+
+    /** Faults and changes with a scratch topic need its replicas to stay where they are. */
+    @Override
+    public List<String> onlyByName() {
+        return List.of(CHANGE);
+    }
+
+    @Override
+    public void open(Testbed opened) {
+        testbed = opened;
+        steps = new Steps(testbed::calmFor, Time.SYSTEM);
+    }
+
+    @Override
+    public void prepare(Node node) {
+        Balancing.deploy(node.home());
+    }
+
+    @Override
+    public void settings(Node node, Map<String, String> settings) {
+        settings.put("balance.reserve.percent", "0");
+    }
+
+    private String turn() {
+        Node added = testbed.nodes().stream()
+                .filter(node -> !testbed.voters().contains(node))
+                .findFirst()
+                .orElseGet(testbed::addBroker);
+        String result;
+        if (isFilled) {
+            result = carryOut("node:decommission " + added.id());
+            steps.await("the restore", () -> shell("node:restore " + added.id()));
+        } else {
+            steps.await("the added broker", () -> assertThat(shell("balance:list -o json broker=" + added.id()))
+                    .contains("\"up\""));
+            result = carryOut("cluster:balance");
+        }
+        isFilled = !isFilled;
+        steps.await("the end of the throttles", () -> assertThat(Balancing.throttles(testbed.admin()))
+                .isEmpty());
+        return "all nodes: " + result;
+    }
+
+    /** An order may end early, as on a full disk, and is then given again. */
+    private String carryOut(String command) {
+        return steps.read(command, () -> {
+            shell(command);
+            for (String shown = ""; !shown.equals("ended"); ) {
+                String before = shown;
+                shown = steps.read("the progress of " + command, () -> {
+                    String now = shell("config:show").contains("balance.order") ? shell("balance:show") : "ended";
+                    assertThat(now).isNotEqualTo(before);
+                    return now;
+                });
+            }
+            return shell("balance:wait").strip();
+        });
+    }
+
+    private String shell(String command) {
+        var result = testbed.voters().get(0).shell(command);
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
+    }
+}

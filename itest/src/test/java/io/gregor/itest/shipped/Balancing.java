@@ -1,0 +1,49 @@
+package io.gregor.itest.shipped;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.cluster.NodeSpec;
+import io.gregor.itest.cluster.Waits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** What the tests of the plugin {@code balance} share. Immutable. */
+public final class Balancing {
+    private Balancing() {}
+
+    public static void deploy(Path home) {
+        try {
+            Files.copy(
+                    GregorProcess.DISTRIBUTION.resolve("plugins/balance.jar"),
+                    Files.createDirectories(home.resolve("deploy")).resolve("balance.jar"),
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
+        }
+    }
+
+    /** The disk of a build machine may be nearly full. */
+    public static NodeSpec enable(NodeSpec spec) {
+        deploy(spec.home());
+        return spec.with(List.of("balance.reserve.percent=0"));
+    }
+
+    /** The throttles among the cluster's defaults and on its topics, each as {@code TOPIC KEY=VALUE}. */
+    public static List<String> throttles(Admin admin) {
+        List<ConfigResource> all = new ArrayList<>(List.of(new ConfigResource(ConfigResource.Type.BROKER, "")));
+        Waits.get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
+                .forEach(name -> all.add(new ConfigResource(ConfigResource.Type.TOPIC, name)));
+        List<String> found = new ArrayList<>();
+        Waits.get(admin.describeConfigs(all).all()).forEach((resource, config) -> config.entries().stream()
+                .filter(entry -> !entry.isDefault() && entry.name().matches(".*\\.throttled\\..*|replica\\.alter\\..*"))
+                .forEach(entry -> found.add(resource.name() + " " + entry.name() + "=" + entry.value())));
+        return found;
+    }
+}
