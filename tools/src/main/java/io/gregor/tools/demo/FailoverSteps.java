@@ -124,7 +124,7 @@ final class FailoverSteps {
         keepDrawing();
         done("Broker " + leader().orElseThrow().id() + " took over. Writes paused for " + seconds(writer.longestPause())
                 + ", and none failed.");
-        note("For a short pause, the demo sets " + LocalCluster.SESSION_TIMEOUT + " and");
+        note("A silent host would take longer: here " + LocalCluster.SESSION_TIMEOUT + " and");
         note(LocalCluster.HEARTBEAT_INTERVAL + ". The defaults are 9000 and 2000.");
     }
 
