@@ -16,7 +16,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,25 +43,31 @@ record Wishes(
     private static final String RESERVE = PREFIX + "reserve.percent";
 
     static final ConfigDef KEYS = new ConfigDef()
-            .define(MOVES, Type.INT, 4, Range.between(1, 100), Importance.MEDIUM, "How many partitions move at a time.")
+            .define(
+                    MOVES,
+                    ConfigDef.Type.INT,
+                    4,
+                    Range.between(1, 100),
+                    Importance.MEDIUM,
+                    "How many partitions move at a time.")
             .define(
                     RATE,
-                    Type.LONG,
+                    ConfigDef.Type.LONG,
                     50L << 20,
                     Range.between(1024, 1L << 40),
                     Importance.MEDIUM,
                     "What a broker copies, beside the new records of those partitions.")
             .define(
                     RESERVE,
-                    Type.INT,
+                    ConfigDef.Type.INT,
                     10,
                     Range.between(0, 99),
                     Importance.MEDIUM,
                     "The share of each disk that moves leave free.")
-            .define(ORDER, Type.STRING, "", Importance.LOW, "The work in progress; the commands set it.")
-            .define(PAUSED, Type.BOOLEAN, false, Importance.LOW, "Set by balance:pause.")
-            .define(LEAVING, Type.LIST, "", Importance.LOW, "Set by node:decommission.")
-            .define(DEMOTED, Type.LIST, "", Importance.LOW, "Set by node:demote.");
+            .define(ORDER, ConfigDef.Type.STRING, "", Importance.LOW, "The work in progress; the commands set it.")
+            .define(PAUSED, ConfigDef.Type.BOOLEAN, false, Importance.LOW, "Set by balance:pause.")
+            .define(LEAVING, ConfigDef.Type.LIST, "", Importance.LOW, "Set by node:decommission.")
+            .define(DEMOTED, ConfigDef.Type.LIST, "", Importance.LOW, "Set by node:demote.");
 
     static Wishes of(AbstractConfig values) {
         try {

@@ -89,9 +89,10 @@ public final class FaultFilter implements RequestFilter {
 
     /** Only a success is lost, so that the write is certain to be stored. */
     private static boolean fits(FaultRule rule, AbstractResponse response) {
-        return rule.hasTopics() && response instanceof FetchResponse fetched
-                ? TopicParts.hasRecords(fetched, rule.topics)
-                : response.errorCounts().keySet().stream().allMatch(Errors.NONE::equals);
+        if (rule.hasTopics() && response instanceof FetchResponse fetched) {
+            return TopicParts.hasRecords(fetched, rule.topics);
+        }
+        return response.errorCounts().keySet().stream().allMatch(Errors.NONE::equals);
     }
 
     private static void end(FilteredResponse response, FaultRule rule) {

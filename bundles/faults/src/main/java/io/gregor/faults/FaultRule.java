@@ -42,7 +42,7 @@ final class FaultRule {
     private final Names clients;
     private final Names principals;
     private final List<Long> nodes;
-    private final Set<CompletableFuture<Boolean>> delays = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> delays = ConcurrentHashMap.newKeySet();
     private volatile boolean isRemoved;
 
     FaultRule(String name, RuleJson json) {
@@ -124,13 +124,14 @@ final class FaultRule {
     /** Completes after the effect's time, or when the fault ends. */
     CompletionStage<Boolean> delay(long nowMs) {
         CompletableFuture<Boolean> end = new CompletableFuture<>();
-        delays.add(end);
+        Runnable cut = () -> end.complete(true);
+        delays.add(cut);
         long timeMs = isRemoved ? 0 : Math.min(effect.time().toMillis(), untilMs - nowMs);
-        return end.completeOnTimeout(true, timeMs, TimeUnit.MILLISECONDS).thenApply(ended -> delays.remove(end));
+        return end.completeOnTimeout(true, timeMs, TimeUnit.MILLISECONDS).thenApply(ended -> delays.remove(cut));
     }
 
     void remove() {
         isRemoved = true;
-        delays.forEach(end -> end.complete(true));
+        delays.forEach(Runnable::run);
     }
 }

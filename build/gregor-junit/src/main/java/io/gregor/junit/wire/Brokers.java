@@ -6,7 +6,9 @@ import io.gregor.junit.client.Client;
 import io.gregor.junit.client.NotYetException;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +36,7 @@ final class Brokers {
     /** Faults and guard rails leave this client alone. */
     private static final String CLIENT_ID = "gregor-junit";
 
+    private static final byte[] LOOPBACK = {127, 0, 0, 1};
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Supplier<Map<Integer, Integer>> ports;
@@ -88,7 +91,10 @@ final class Brokers {
             throw new NotYetException(broker < 0 ? "there is no leader" : "broker=" + broker + " is stopped or paused");
         }
         try (RawClient connection = RawClient.connect(
-                new Socket(java.net.Proxy.NO_PROXY), new InetSocketAddress("127.0.0.1", port), LIMIT, LIMIT)) {
+                new Socket(Proxy.NO_PROXY),
+                new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port),
+                LIMIT,
+                LIMIT)) {
             if (!password.isEmpty()) {
                 byte[] login = ("\0" + Client.USER + "\0" + password).getBytes(UTF_8);
                 exchange(connection, new SaslHandshakeRequestData().setMechanism("PLAIN"));
