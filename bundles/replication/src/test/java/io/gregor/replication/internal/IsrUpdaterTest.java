@@ -5,6 +5,7 @@ import static io.gregor.replication.internal.MetadataRecords.topic;
 import static io.gregor.replication.internal.TestBroker.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.yammer.metrics.core.Meter;
 import io.gregor.replication.internal.TestBroker.ControllerRequest;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AlterPartitionRequest;
 import org.apache.kafka.common.requests.AlterPartitionResponse;
 import org.apache.kafka.metadata.LeaderRecoveryState;
+import org.apache.kafka.server.metrics.KafkaMetricsGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +156,19 @@ class IsrUpdaterTest extends LeaderFixture {
         assertThat(isr()).containsExactlyInAnyOrder(1, 3);
         follow(2, 0);
         assertThat(proposals()).containsExactly(FULL);
+    }
+
+    @Test
+    void aChangeCountsAlsoIfItsMetadataComesBeforeItsResponse() {
+        Meter expands = new KafkaMetricsGroup("kafka.server", "ReplicaManager")
+                .newMeter("IsrExpandsPerSec", "expands", TimeUnit.SECONDS);
+        proposeTheThird();
+        long before = expands.count();
+        setIsr(1, 2, 3);
+
+        respond(Errors.NONE);
+
+        assertThat(expands.count()).isEqualTo(before + 1);
     }
 
     // KAFKA-13790

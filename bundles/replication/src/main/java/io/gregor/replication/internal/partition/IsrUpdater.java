@@ -197,6 +197,8 @@ public final class IsrUpdater implements AutoCloseable {
                 } else {
                     retry = shouldRetry(partition, proposal, Errors.forException(fault));
                 }
+            } else if (confirmed != null) {
+                count(proposal); // the metadata has overtaken the response
             }
         } finally {
             partition.writeLock().unlock();
@@ -209,6 +211,10 @@ public final class IsrUpdater implements AutoCloseable {
         }
     }
 
+    private void count(PendingPartitionChange accepted) {
+        (accepted instanceof PendingExpandIsr ? metrics.isrExpands() : metrics.isrShrinks()).mark();
+    }
+
     private boolean confirm(Partition partition, PendingPartitionChange proposal, LeaderAndIsr confirmed) {
         Leadership leadership = partition.leadership();
         if (confirmed.leaderEpoch() != leadership.leaderEpoch()
@@ -218,7 +224,7 @@ public final class IsrUpdater implements AutoCloseable {
         }
         partition.replicas().confirm(confirmed);
         partition.confirmed(confirmed.partitionEpoch());
-        (proposal instanceof PendingExpandIsr ? metrics.isrExpands() : metrics.isrShrinks()).mark();
+        count(proposal);
         LOGGER.info("ISR updated: {}", partition);
         UnifiedLog log = partition.leaderLog();
         return log != null && PartitionAppends.advanceHighWatermark(partition, log);
