@@ -33,8 +33,7 @@ public final class BalanceTask implements ClusterTask {
 
     @Override
     public void run(Lease lease) {
-        Cluster.get(
-                lease.put(HOLDER, Integer.toString(cluster.metadata.nodeId())).toCompletableFuture());
+        Cluster.store(lease, HOLDER, Integer.toString(cluster.metadata.nodeId()));
         MarkedBrokers marked = new MarkedBrokers(cluster, lease);
         while (lease.isHeld()) {
             try {
@@ -72,9 +71,8 @@ public final class BalanceTask implements ClusterTask {
         if (!stored.hasEnded()) {
             String why = "trying again after error=" + Errors.forException(failed) + "; see the log of node="
                     + cluster.metadata.nodeId();
-            Cluster.get(lease.put(
-                            Progress.KEY, stored.in(Progress.State.WAITING, why).json())
-                    .toCompletableFuture());
+            Cluster.store(
+                    lease, Progress.KEY, stored.in(Progress.State.WAITING, why).json());
         }
     }
 }

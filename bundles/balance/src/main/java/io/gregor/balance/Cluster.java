@@ -5,6 +5,7 @@ import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterHealth;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
+import io.gregor.api.cluster.ClusterTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,11 @@ public final class Cluster {
 
     Optional<String> stored(String key) {
         return Optional.ofNullable(get(state.read(NAME).toCompletableFuture()).get(key));
+    }
+
+    /** Null deletes the key. It fails once another broker has the task. */
+    static void store(ClusterTask.Lease lease, String key, @Nullable String value) {
+        get(lease.put(key, value).toCompletableFuture());
     }
 
     Stream<ClusterMetadata.Topic> topics() {

@@ -36,18 +36,17 @@ final class MarkedBrokers {
             Optional<String> earlier = cluster.stored(key);
             boolean isLeaving = cluster.wishes().leaving().contains(id);
             if (isLeaving && !cordoned.contains(id)) {
-                Cluster.get(lease.put(
-                                key,
-                                earlier.or(() -> cluster.setting(broker, CORDON))
-                                        .orElse(""))
-                        .toCompletableFuture());
+                Cluster.store(
+                        lease,
+                        key,
+                        earlier.or(() -> cluster.setting(broker, CORDON)).orElse(""));
                 cluster.set(broker, Map.of(CORDON, "*"));
                 cordoned.add(id);
             } else if (!isLeaving && earlier.isPresent()) {
                 cordoned.remove(id);
                 cluster.set(
                         broker, Collections.singletonMap(CORDON, earlier.get().isEmpty() ? null : earlier.get()));
-                Cluster.get(lease.put(key, null).toCompletableFuture());
+                Cluster.store(lease, key, null);
             }
         }
     }

@@ -227,7 +227,7 @@ final class OrderRun {
 
     /** It fails once another broker has the task. */
     private void put(Progress next) {
-        Cluster.get(lease.put(Progress.KEY, next.json()).toCompletableFuture());
+        Cluster.store(lease, Progress.KEY, next.json());
         progress = next;
     }
 

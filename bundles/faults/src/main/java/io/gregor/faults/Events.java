@@ -27,6 +27,7 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.KafkaThread;
 
 /** Moves leaders and coordinators, and empties groups. Shared: any thread; {@code faults-events} runs one at a time. */
 final class Events implements AutoCloseable {
@@ -36,12 +37,13 @@ final class Events implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final ClusterAdmin cluster;
     private final Time time;
-    private final ExecutorService thread =
-            new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(16), work -> {
-                Thread made = new Thread(work, "faults-events");
-                made.setDaemon(true);
-                return made;
-            });
+    private final ExecutorService thread = new ThreadPoolExecutor(
+            0,
+            1,
+            10,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(16),
+            work -> KafkaThread.daemon("faults-events", work));
 
     Events(ClusterMetadata metadata, ClusterAdmin cluster, Time time) {
         this.metadata = metadata;

@@ -9,10 +9,10 @@ import io.gregor.api.cluster.Clients;
 import io.gregor.shared.rules.OwnClients;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -20,8 +20,6 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -53,24 +51,19 @@ public final class FaultFilter implements RequestFilter {
 
     @Override
     public void filterRequest(FilteredRequest request) {
-        if (faults.rules().isEmpty() || !ApiKeys.hasId(request.apiKey()) || isOwn(request.context())) {
+        if (faults.rules().isEmpty() || !ApiKeys.hasId(request.apiKey())) {
+            return;
+        }
+        List<FaultRule> selecting = faults.rules().stream()
+                .filter(rule -> rule.selects(request.context(), faults.nodeId))
+                .toList();
+        if (selecting.isEmpty() || OwnClients.include(request.context(), clients)) {
             return;
         }
         Exchange exchange = new Exchange(request.context());
-        for (FaultRule rule : faults.rules()) {
-            if (rule.selects(request.context(), faults.nodeId)) {
-                exchange.add(rule, request.body(AbstractRequest.class));
-            }
-        }
+        selecting.forEach(rule -> exchange.add(rule, request.body(AbstractRequest.class)));
         request.attach(exchange);
         exchange.apply(exchange.beforeHandler, request, rule -> exchange.end(request, rule));
-    }
-
-    private boolean isOwn(RequestContext context) {
-        return OwnClients.include(
-                context,
-                sender -> clients.isAllowed(
-                        sender, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME));
     }
 
     @Override

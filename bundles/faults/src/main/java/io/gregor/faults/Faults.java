@@ -6,11 +6,9 @@ import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
 import io.gregor.shared.rules.RuleJson;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Time;
@@ -70,21 +68,13 @@ public final class Faults implements AutoCloseable {
             throw new ConfigException(
                     "faults=" + values.size() + " must be <= " + MAX_RULES + "; fault:unset deletes some");
         }
-        List<FaultRule> next = new ArrayList<>();
-        new TreeMap<>(values).forEach((key, value) -> {
-            try {
-                FaultRule rule = new FaultRule(key.substring(FaultRule.PREFIX.length()), RuleJson.parse(value));
-                if (rule.lasts(time.milliseconds() + FaultRule.MAX_LIFE_MS + CLOCK_SKEW_MS)) {
-                    throw new IllegalArgumentException("until=" + rule.untilMs + " must be within a day from now");
-                }
-                next.add(find(rule.name)
-                        .filter(same -> same.json.equals(rule.json))
-                        .orElse(rule));
-            } catch (IllegalArgumentException wrong) {
-                throw new ConfigException("key=" + key + ": " + wrong.getMessage());
+        return RuleJson.parseAll(FaultRule.PREFIX, values, (name, json) -> {
+            FaultRule rule = new FaultRule(name, json);
+            if (rule.lasts(time.milliseconds() + FaultRule.MAX_LIFE_MS + CLOCK_SKEW_MS)) {
+                throw new IllegalArgumentException("until=" + rule.untilMs + " must be within a day from now");
             }
+            return find(rule.name).filter(same -> same.json.equals(rule.json)).orElse(rule);
         });
-        return List.copyOf(next);
     }
 
     private void replace(List<FaultRule> next) {

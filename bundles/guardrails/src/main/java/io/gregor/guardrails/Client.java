@@ -1,8 +1,8 @@
 package io.gregor.guardrails;
 
+import io.gregor.api.cluster.Clients;
 import io.gregor.shared.rules.Names;
 import io.gregor.shared.rules.OwnClients;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.requests.RequestContext;
@@ -17,14 +17,14 @@ record Client(String principal, String id, String family, ClientInformation soft
     private static final Pattern NUMBERED = Pattern.compile(
             "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<!\\p{Alnum})\\p{Alpha}*+\\d\\p{Alnum}*+");
 
-    static Client of(RequestContext context, Predicate<RequestContext> hasClusterAction) {
+    static Client of(RequestContext context, Clients clients) {
         String id = idOf(context);
         return new Client(
                 Names.principal(context),
                 id,
                 NUMBERED.matcher(id).replaceAll("#"),
                 context.clientInformation,
-                OwnClients.include(context, hasClusterAction));
+                OwnClients.include(context, clients));
     }
 
     private static String idOf(RequestContext context) {

@@ -8,11 +8,9 @@ import io.gregor.shared.rules.ClusterTally;
 import io.gregor.shared.rules.RuleJson;
 import io.gregor.shared.rules.Tally;
 import io.gregor.shared.rules.Words;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -60,18 +58,10 @@ public final class Guardrails implements AutoCloseable {
         if (values.size() > MAX_RULES) {
             throw new ConfigException("rules=" + values.size() + " must be <= " + MAX_RULES);
         }
-        List<Guardrail> next = new ArrayList<>();
-        new TreeMap<>(values).forEach((key, value) -> {
-            try {
-                Guardrail rule = new Guardrail(key.substring(Guardrail.PREFIX.length()), RuleJson.parse(value));
-                next.add(find(rule.name)
-                        .filter(same -> same.json.equals(rule.json))
-                        .orElse(rule));
-            } catch (IllegalArgumentException wrong) {
-                throw new ConfigException("key=" + key + ": " + wrong.getMessage());
-            }
+        return RuleJson.parseAll(Guardrail.PREFIX, values, (name, json) -> {
+            Guardrail rule = new Guardrail(name, json);
+            return find(rule.name).filter(same -> same.json.equals(rule.json)).orElse(rule);
         });
-        return List.copyOf(next);
     }
 
     List<Guardrail> rules() {

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.shared.rules.RuleJson;
+import io.gregor.testing.FakeCluster;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Test;
@@ -118,16 +122,21 @@ class GuardrailTest {
     }
 
     private static Client client(String id, boolean isPrivileged, boolean hasRight) {
+        KafkaPrincipal alice = new KafkaPrincipal("User", "alice");
+        FakeCluster cluster = new FakeCluster();
+        if (!hasRight) {
+            cluster.deny(alice, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+        }
         return Client.of(
                 new RequestContext(
                         new RequestHeader(ApiKeys.PRODUCE, (short) 9, id, 0),
                         "c",
                         InetAddress.getLoopbackAddress(),
-                        new KafkaPrincipal("User", "alice"),
+                        alice,
                         new ListenerName("L"),
                         SecurityProtocol.PLAINTEXT,
                         new ClientInformation("librdkafka", "2.0.2"),
                         isPrivileged),
-                context -> hasRight);
+                cluster);
     }
 }

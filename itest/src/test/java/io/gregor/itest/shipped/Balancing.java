@@ -1,13 +1,7 @@
 package io.gregor.itest.shipped;
 
-import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.NodeSpec;
 import io.gregor.itest.cluster.Waits;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,20 +12,9 @@ import org.apache.kafka.common.config.ConfigResource;
 public final class Balancing {
     private Balancing() {}
 
-    public static void deploy(Path home) {
-        try {
-            Files.copy(
-                    GregorProcess.DISTRIBUTION.resolve("plugins/balance.jar"),
-                    Files.createDirectories(home.resolve("deploy")).resolve("balance.jar"),
-                    StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
-    }
-
     /** The disk of a build machine may be nearly full. */
     public static NodeSpec enable(NodeSpec spec) {
-        deploy(spec.home());
+        new Operator(spec.home()).deploy("balance");
         return spec.with(List.of("balance.reserve.percent=0"));
     }
 

@@ -1,8 +1,11 @@
 package io.gregor.shared.rules;
 
-import java.util.function.Predicate;
+import io.gregor.api.cluster.Clients;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Tells the cluster's own clients, which rules leave alone, from applications. Immutable. */
 public final class OwnClients {
@@ -12,9 +15,9 @@ public final class OwnClients {
     private OwnClients() {}
 
     /** Without an authorizer, every client has CLUSTER_ACTION, so the listener and the client id must fit too. */
-    public static boolean include(RequestContext sender, Predicate<RequestContext> hasClusterAction) {
+    public static boolean include(RequestContext sender, Clients clients) {
         return sender.fromPrivilegedListener
                 && IDS.matcher(sender.clientId()).matches()
-                && hasClusterAction.test(sender);
+                && clients.isAllowed(sender, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
     }
 }

@@ -6,7 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.api.shell.CommandCall;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.config.ConfigException;
 
 /** A rule as a setting stores it: an object of texts and arrays of texts. Mistakes are IllegalArgumentExceptions for the user. Immutable. */
 public record RuleJson(ObjectNode fields) {
@@ -18,6 +23,20 @@ public record RuleJson(ObjectNode fields) {
         } catch (JsonProcessingException malformed) {
             throw new IllegalArgumentException("a rule must be JSON: " + malformed.getOriginalMessage(), malformed);
         }
+    }
+
+    /** Makes a rule of each setting, from its name and JSON, in the order of the names. A mistake is a ConfigException with its key. */
+    public static <R> List<R> parseAll(
+            String prefix, Map<String, String> values, BiFunction<String, RuleJson, R> rule) {
+        List<R> all = new ArrayList<>();
+        new TreeMap<>(values).forEach((key, value) -> {
+            try {
+                all.add(rule.apply(key.substring(prefix.length()), parse(value)));
+            } catch (IllegalArgumentException wrong) {
+                throw new ConfigException("key=" + key + ": " + wrong.getMessage());
+            }
+        });
+        return List.copyOf(all);
     }
 
     public static RuleJson of(JsonNode node) {

@@ -1,10 +1,20 @@
 package io.gregor.benchmarks.cluster;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -14,6 +24,8 @@ record FailoverLoad(Options options, Report report) {
     private static final String LOAD = "kill -9 of a leader";
     private static final long POLL_MS = 5;
     private static final Duration HALF_HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
+    private static final DateTimeFormatter LOG_TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS", Locale.ROOT);
 
     void run(List<Cluster> clusters) throws Exception {
         int kills = options.number("--kills");
@@ -47,8 +59,12 @@ record FailoverLoad(Options options, Report report) {
             Steps.await("a write to the new leader: node=" + successor.home(), POLL_MS, producer::tryOnce);
             Instant written = Instant.now();
             long totalMs = Duration.between(killed, written).toMillis();
+            long fencedMs = Duration.between(
+                            fencing(isController ? cluster.activeController() : controller, leader, killed), written)
+                    .toMillis();
             String load = LOAD + (isController ? " that is the active controller" : "");
             report.add(load, "until the first acknowledged write, ms", cluster.target(), (double) totalMs);
+            report.add(load, "of that, after the controller has fenced it, ms", cluster.target(), (double) fencedMs);
             Steps.progress(cluster.target() + ", " + load + ": " + totalMs + " ms");
         }
     }
@@ -70,6 +86,30 @@ record FailoverLoad(Options options, Report report) {
         Path directory = Path.of("/proc/" + pid + "/task/" + thread.id());
         long beforeNs = CpuTime.runNs(directory);
         Steps.await("a heartbeat of node=" + node.home(), POLL_MS, () -> CpuTime.runNs(directory) > beforeNs);
+    }
+
+    private static Instant fencing(Node controller, Node broker, Instant killed) throws IOException {
+        StringBuilder log = new StringBuilder();
+        try (Stream<Path> files = Files.list(controller.home().resolve("logs"))) {
+            for (Path file : files.filter(path -> path.getFileName().toString().startsWith("server.log"))
+                    .toList()) {
+                log.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return lastFencing(log, broker.id())
+                .map(time -> time.atZone(ZoneId.systemDefault()).toInstant())
+                .filter(killed::isBefore)
+                .orElseThrow(() -> new IllegalStateException("controller=" + controller.home()
+                        + " did not fence the killed broker; repeat on a quiet machine"));
+    }
+
+    static Optional<LocalDateTime> lastFencing(CharSequence log, int brokerId) {
+        return Pattern.compile(
+                        "(?m)^\\[(.{23})].* (Fencing broker " + brokerId + " |broker=" + brokerId + " is fenced early)")
+                .matcher(log)
+                .results()
+                .map(line -> LocalDateTime.parse(line.group(1), LOG_TIME))
+                .max(Comparator.naturalOrder());
     }
 
     private static void restart(Cluster cluster) throws IOException {

@@ -2,6 +2,7 @@ package io.gregor.benchmarks.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,5 +18,20 @@ class LoadsTest {
     void nodesLeadInTurn() {
         assertThat(Cluster.evenly(4))
                 .isEqualTo(List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(1, 2, 3)));
+    }
+
+    @Test
+    void fencingIsTheLatestOfThatBroker() {
+        String log =
+                """
+                [2026-01-02 03:04:05,006] INFO [QuorumController id=3] Fencing broker 1 at epoch 5
+                [2026-01-02 03:04:35,007] INFO [QuorumController id=3] Fencing broker 1 at epoch 80
+                [2026-01-02 03:04:55,008] INFO [QuorumController id=3] Fencing broker 2 at epoch 6
+                [2026-01-02 03:04:56,009] WARN [gregor-fencing] broker=4 is fenced early: epoch=7
+                """;
+
+        assertThat(FailoverLoad.lastFencing(log, 1)).contains(LocalDateTime.parse("2026-01-02T03:04:35.007"));
+        assertThat(FailoverLoad.lastFencing(log, 3)).isEmpty();
+        assertThat(FailoverLoad.lastFencing(log, 4)).contains(LocalDateTime.parse("2026-01-02T03:04:56.009"));
     }
 }

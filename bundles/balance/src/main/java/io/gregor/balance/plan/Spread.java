@@ -52,6 +52,7 @@ final class Spread<T> {
     private final List<Integer> open;
     private final BiPredicate<Item, Integer> mayMove;
     private final Tolerance tolerance;
+    private int serials;
     private int items;
 
     /** Whether light bins lack far more than heavy ones have too much, as after new bins were added. */
@@ -69,22 +70,27 @@ final class Spread<T> {
 
     /** Items of equal weight are taken in a scrambled order, so that one topic does not gather in one bin. */
     Item add(T value, long weight, int bin) {
-        Item item = new Item(value, weight, bin, Integer.reverse(items++) >>> 1);
-        bins.get(bin).add(item);
-        weights[bin] += weight;
+        Item item = new Item(value, weight, bin, Integer.reverse(serials++) >>> 1);
+        put(item);
         return item;
+    }
+
+    private void put(Item item) {
+        bins.get(item.bin).add(item);
+        weights[item.bin] += item.weight;
+        items++;
     }
 
     void remove(Item item) {
         bins.get(item.bin).remove(item);
         weights[item.bin] -= item.weight;
+        items--;
     }
 
     void move(Item item, int to) {
         remove(item);
         item.bin = to;
-        bins.get(to).add(item);
-        weights[to] += item.weight;
+        put(item);
     }
 
     long weight(int bin) {

@@ -7,6 +7,7 @@ import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
 import io.gregor.itest.shipped.Balancing;
+import io.gregor.itest.shipped.Operator;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.utils.Time;
@@ -40,7 +41,7 @@ public final class BalanceChanges implements Part {
 
     @Override
     public void prepare(Node node) {
-        Balancing.deploy(node.home());
+        new Operator(node.home()).deploy("balance");
     }
 
     @Override

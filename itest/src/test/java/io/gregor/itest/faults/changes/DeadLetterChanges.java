@@ -2,17 +2,13 @@ package io.gregor.itest.faults.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.faults.Fault;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.StandardCopyOption;
+import io.gregor.itest.shipped.Operator;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -69,14 +65,7 @@ public final class DeadLetterChanges implements Part {
 
     @Override
     public void prepare(Node node) {
-        try {
-            Files.copy(
-                    GregorProcess.DISTRIBUTION.resolve("plugins/contracts.jar"),
-                    Files.createDirectories(node.home().resolve("deploy")).resolve("contracts.jar"),
-                    StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
+        new Operator(node.home()).deploy("contracts");
     }
 
     @Override
