@@ -184,7 +184,7 @@ public final class Registration {
                         + ServerLogConfigs.LOG_DIR_FAILURE_TIMEOUT_MS_CONFIG + "=" + directoryFailureTimeoutMs());
     }
 
-    /** Receives this broker's bound listeners. A new set is bound before the previous one is unbound. */
+    /** Receives this broker's bound listeners.  */
     @Reference(target = "(role=broker)", policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     void bindListeners(BoundListeners listeners) {
         bound = listeners;
@@ -193,7 +193,11 @@ public final class Registration {
         }
     }
 
-    /** Only logs, because the replacement has already been bound. */
+    void updatedListeners(BoundListeners listeners) {
+        bindListeners(listeners);
+    }
+
+    /** Only logs, because the last ones stay in use. */
     void unbindListeners(BoundListeners listeners) {
         LOGGER.debug("listeners were unbound: {}", listeners.advertised());
     }

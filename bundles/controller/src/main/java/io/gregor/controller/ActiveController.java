@@ -119,7 +119,11 @@ public final class ActiveController {
         }
     }
 
-    /** Only logs, because the replacement has already been bound. */
+    void updatedListeners(BoundListeners bound) {
+        bindListeners(bound);
+    }
+
+    /** Only logs, because the last ones stay in use. */
     void unbindListeners(BoundListeners bound) {
         LOGGER.debug("controller listeners were unbound: {}", bound.advertised());
     }

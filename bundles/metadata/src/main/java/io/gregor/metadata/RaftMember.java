@@ -129,6 +129,10 @@ public final class RaftMember implements QuorumMember {
         }
     }
 
+    void updatedControllerListeners(BoundListeners bound) {
+        bindControllerListeners(bound);
+    }
+
     /** Keeps the unbound listeners until others replace them. */
     void unbindControllerListeners(BoundListeners bound) {
         LOGGER.debug("controller listeners were unbound: {}", bound.advertised());

@@ -47,10 +47,9 @@ final class PublishedListeners implements ListenerAnnouncement {
         registrar.compareAndSet(previous, null);
     }
 
-    /** Registers the new service before it unregisters the previous one. */
     @Override
     public void show(BoundPorts ports) {
-        lasting.register(BoundListeners.class, ports, Map.of(Role.PROPERTY, role.property()));
+        lasting.update(BoundListeners.class, ports, Map.of(Role.PROPERTY, role.property()));
     }
 
     @Override
@@ -75,7 +74,7 @@ final class PublishedListeners implements ListenerAnnouncement {
         }
     }
 
-    /** Unregisters the service. Without this call it stays until a successor has registered its own. */
+    /** Unregisters the service. Without this call it stays for a successor. */
     void close() {
         lasting.close();
     }

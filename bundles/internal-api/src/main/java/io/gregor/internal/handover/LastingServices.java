@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
@@ -40,6 +41,16 @@ public final class LastingServices implements AutoCloseable {
             Relay<S> relay = Relay.of(type, target);
             register(type, relay.proxy(), properties, relay);
         }
+    }
+
+    /**
+     * Like {@link #offer}, and has the users' {@code updated} methods called. With {@link #register}, a component that is
+     * being activated just then could miss both services, and Declarative Services would never try it again.
+     */
+    public <S> void update(Class<S> type, S target, Map<String, ?> properties) {
+        offer(type, target, properties);
+        Optional.ofNullable(byType.get(type.getName()))
+                .ifPresent(one -> one.registration().setProperties(FrameworkUtil.asDictionary(properties)));
     }
 
     /** Like {@link #offer}, but only if a predecessor has offered the service. */

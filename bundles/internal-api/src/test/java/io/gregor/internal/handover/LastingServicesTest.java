@@ -33,6 +33,15 @@ class LastingServicesTest {
     }
 
     @Test
+    void anUpdateTellsTheUsersAndLeavesNoMomentWithoutTheirService() {
+        handover.services("owner").offer(IntSupplier.class, () -> 1, Map.of());
+        handover.services("owner").update(IntSupplier.class, () -> 2, Map.of());
+
+        assertThat(events).containsExactly("register 1", "setProperties 1");
+        assertThat(((IntSupplier) registered.get(0)).getAsInt()).isEqualTo(2);
+    }
+
+    @Test
     void renewsOnlyWhatThisOwnerHasOffered() {
         handover.services("owner").offer(IntSupplier.class, () -> 1, Map.of());
 
