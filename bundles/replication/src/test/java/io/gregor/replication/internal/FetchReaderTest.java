@@ -1,5 +1,6 @@
 package io.gregor.replication.internal;
 
+import static io.gregor.replication.internal.MetadataRecords.broker;
 import static io.gregor.replication.internal.MetadataRecords.change;
 import static io.gregor.replication.internal.MetadataRecords.noTopic;
 import static io.gregor.replication.internal.TestBroker.from;
@@ -7,9 +8,15 @@ import static io.gregor.replication.internal.TestRecords.records;
 import static io.gregor.replication.internal.TestRecords.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.replica.ClientMetadata;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.server.storage.log.FetchIsolation;
+import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +30,23 @@ class FetchReaderTest extends ReplicaManagerFixture {
 
         assertThat(waiting)
                 .isCompletedWithValueMatching(all -> values(all.get(0)).equals(List.of("a")));
+    }
+
+    @Test
+    void consumerWithoutALeaderEpochIsSentAwayInAControlledShutdown() {
+        ClientMetadata client = new ClientMetadata.DefaultClientMetadata(
+                "", "c", InetAddress.getLoopbackAddress(), KafkaPrincipal.ANONYMOUS, "PLAINTEXT");
+        CompletableFuture<List<FetchPartitionData>> waiting = new CompletableFuture<>();
+        broker.replicas.fetch(
+                new FetchParams(-1, -1, 60_000, 1, 1_000, FetchIsolation.HIGH_WATERMARK, Optional.of(client)),
+                List.of(from(SHARED, 0)),
+                waiting::complete);
+        broker.apply(broker(1, 11).setInControlledShutdown(true));
+        assertThat(waiting).as("it still leads").isNotDone();
+
+        broker.apply(change(SHARED).setLeader(2).setIsr(List.of(2)));
+
+        assertThat(waiting).isCompletedWithValueMatching(all -> all.get(0).error == Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test

@@ -49,7 +49,7 @@ public final class PartitionReads {
         partition.readLock().lock();
         try {
             int leaderEpoch = request.currentLeaderEpoch.orElse(UNCHECKED_EPOCH);
-            UnifiedLog log = partition.logFor(leaderEpoch, params.fetchOnlyLeader());
+            UnifiedLog log = partition.logFor(leaderEpoch, needsLeader(partition, params));
             RemoteReplica follower =
                     params.isFromFollower() ? requireFollower(partition, params.replicaId, request) : null;
             long highWatermark = log.highWatermark();
@@ -72,6 +72,18 @@ public final class PartitionReads {
         } finally {
             partition.readLock().unlock();
         }
+    }
+
+    /**
+     * A follower in controlled shutdown copies nothing more. Kafka lets it serve on, so a consumer that sends no leader
+     * epoch gets neither records nor an error until the broker is gone.
+     */
+    public static boolean needsLeader(Partition partition, FetchParams params) {
+        BrokerContext broker = partition.broker();
+        return params.fetchOnlyLeader()
+                || (params.isFromConsumer()
+                        && !partition.leadership().isLocal()
+                        && broker.metadata().isBrokerShuttingDown(broker.id()));
     }
 
     /** Reads as {@link #read} does, and finds the follower's state under the same lock. */

@@ -74,7 +74,9 @@ final class DelayedFetch extends DelayedOperation {
         FetchRequest.PartitionData request = fetch.request();
         Partition partition = reader.partition(fetch.partition());
         LogOffsetSnapshot offsets = PartitionReads.offsets(
-                partition, request.currentLeaderEpoch.orElse(UNCHECKED_EPOCH), params.fetchOnlyLeader());
+                partition,
+                request.currentLeaderEpoch.orElse(UNCHECKED_EPOCH),
+                PartitionReads.needsLeader(partition, params));
         LogOffsetMetadata end =
                 switch (params.isolation) {
                     case LOG_END -> offsets.logEndOffset();
