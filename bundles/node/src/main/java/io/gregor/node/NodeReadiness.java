@@ -113,7 +113,8 @@ public final class NodeReadiness implements Readiness {
             return new State(Phase.FENCED, "the controller does not count this broker as alive");
         }
         if (!hasCaughtUp) {
-            long behind = new OwnReplicas(image, config.nodeId()).behind();
+            long behind = new OwnReplicas(image, config.nodeId())
+                    .behind(config.logDirs().size());
             if (behind > 0) {
                 return new State(Phase.CATCHING_UP, "replicas are not in sync yet: replicas=" + behind);
             }

@@ -31,8 +31,8 @@ class NodeReadinessTest {
 
     private final KRaftMetadataCache metadata = new KRaftMetadataCache(1, () -> KRaftVersion.KRAFT_VERSION_1);
     private boolean isStopping;
-    private final NodeReadiness readiness =
-            new NodeReadiness(Handovers.ofStoppingNode(), FakeNodeConfig.of(), () -> isStopping);
+    private final NodeReadiness readiness = new NodeReadiness(
+            Handovers.ofStoppingNode(), FakeNodeConfig.of(Map.of("log.dirs", "/online,/failed")), () -> isStopping);
 
     @BeforeEach
     void bind() {
@@ -75,6 +75,18 @@ class NodeReadinessTest {
                 partition(4).setReplicas(List.of(3, 2)));
 
         assertThat(readiness.state().isReady()).isTrue();
+    }
+
+    @Test
+    void replicasOfAReplacedDiskCount() {
+        registered(partition(0));
+        apply(new RegisterBrokerRecord()
+                .setBrokerId(1)
+                .setBrokerEpoch(6)
+                .setFenced(false)
+                .setLogDirs(List.of(new Uuid(9, 1), new Uuid(9, 2))));
+
+        assertThat(readiness.state().phase()).isEqualTo(Phase.CATCHING_UP);
     }
 
     @Test

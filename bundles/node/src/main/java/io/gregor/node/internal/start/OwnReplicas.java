@@ -11,13 +11,17 @@ public record OwnReplicas(MetadataImage image, int brokerId) {
     /**
      * The replicas that are outside the ISR and can rejoin it. One without a leader or in a failed directory cannot, and
      * one that a reassignment adds never was in it.
+     *
+     * @param logDirs how many are configured. If all are online, an unknown directory is a disk that was replaced
      */
-    public long behind() {
+    public long behind(int logDirs) {
         BrokerRegistration broker = image.cluster().broker(brokerId);
         return count(partition -> partition.hasLeader()
                 && !Replicas.contains(partition.isr, brokerId)
                 && !Replicas.contains(partition.addingReplicas, brokerId)
-                && (broker == null || broker.hasOnlineDir(partition.directory(brokerId))));
+                && (broker == null
+                        || broker.directories().size() >= logDirs
+                        || broker.hasOnlineDir(partition.directory(brokerId))));
     }
 
     private long count(Predicate<PartitionRegistration> condition) {
