@@ -122,6 +122,10 @@ public final class EarlyFencing implements ConnectionDisconnectListener, Metadat
         } catch (CompletionException notActive) {
             LOGGER.debug("the controller has not fenced the broker", notActive);
             checkIn(REPEAT_MS);
+        } catch (RuntimeException fault) {
+            // The executor would swallow it, and nothing would look again.
+            LOGGER.warn("the look for dead brokers has failed, and is repeated", fault);
+            checkIn(REPEAT_MS);
         }
     }
 
