@@ -69,20 +69,26 @@ public final class BalanceChanges implements Part {
         return "all nodes: " + result;
     }
 
-    /** An order may end early, as on a full disk, and is then given again. */
+    /** An order may end early, as on a full disk, and is then given again. One that outlives its command is followed. */
     private String carryOut(String command) {
         return steps.read(command, () -> {
-            shell(command);
+            if (!hasOrder()) {
+                shell(command);
+            }
             for (String shown = ""; !shown.equals("ended"); ) {
                 String before = shown;
                 shown = steps.read("the progress of " + command, () -> {
-                    String now = shell("config:show").contains("balance.order") ? shell("balance:show") : "ended";
+                    String now = hasOrder() ? shell("balance:show") : "ended";
                     assertThat(now).isNotEqualTo(before);
                     return now;
                 });
             }
             return shell("balance:wait").strip();
         });
+    }
+
+    private boolean hasOrder() {
+        return shell("config:show").contains("balance.order");
     }
 
     private String shell(String command) {
