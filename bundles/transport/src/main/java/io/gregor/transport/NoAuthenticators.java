@@ -29,6 +29,7 @@ public final class NoAuthenticators implements Authenticators {
         return (layer, connection) -> new ChannelPrincipal(
                 layer,
                 ChannelBuilders.createPrincipalBuilder(settings, null, mapper),
-                security.listener().value());
+                security.listener().value(),
+                connection.clientAddress());
     }
 }

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class SettingRights {
     private static final String OF_LISTENER = "listener.name.";
     private static final int MAX_SHOWN_LENGTH = 200;
-    private static final Pattern LAYER_OF_PLUGIN = Pattern.compile("gregor\\.(channel\\.layer|authenticator)");
+    private static final Pattern LAYER_OF_PLUGIN =
+            Pattern.compile("gregor\\.(channel\\.layer|authenticator|proxy\\.protocol)");
     private static final Pattern CODE = Pattern.compile("\\.class(es|\\.name|\\.path)?$|\\.(reporters|assignors|cmd)$"
             + "|sasl\\.jaas\\.config$|ssl\\.(provider|secure\\.random\\.implementation)$|(config|security)\\.providers"
             + "|gregor\\.plugin\\.|" + LAYER_OF_PLUGIN.pattern());

@@ -1,6 +1,7 @@
 package io.gregor.shared.keys;
 
 import io.gregor.internal.node.HeapShare;
+import io.gregor.shared.network.AddressRanges;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,6 +80,9 @@ public final class GregorConfigs {
     /** Whether the active controller fences a broker whose process is gone before its session expires. */
     public static final String EARLY_FENCING_ENABLE_CONFIG = "gregor.early.fencing.enable";
 
+    /** The load balancers whose connections to a listener begin with a PROXY header. It needs the listener's prefix. */
+    public static final String PROXY_PROTOCOL_ADDRESSES_CONFIG = "gregor.proxy.protocol.addresses";
+
     private static final int SHORTEST_SECRET = 16;
 
     private static final ConfigDef DEFINITION = HeapShare.addTo(new ConfigDef())
@@ -126,6 +130,13 @@ public final class GregorConfigs {
                     ConfigDef.Importance.LOW,
                     "Whether the connections of a listener are drained, as for a removed listener, when its protocol or one"
                             + " of its security settings has changed. Otherwise they stay open with the previous settings.")
+            .define(
+                    PROXY_PROTOCOL_ADDRESSES_CONFIG,
+                    ConfigDef.Type.LIST,
+                    "",
+                    ConfigDef.LambdaValidator.with(AddressRanges::of, () -> AddressRanges.FORM),
+                    ConfigDef.Importance.MEDIUM,
+                    "The load balancers whose connections to a listener begin with a PROXY header.")
             .define(
                     CONSOLE_HOSTS_CONFIG,
                     ConfigDef.Type.LIST,

@@ -8,7 +8,7 @@ public enum ForeignProtocol {
     TLS("it speaks TLS, not the Kafka protocol; give the client the listener's security.protocol"),
     SSH("it speaks SSH, not the Kafka protocol"),
     PROXY("it begins with a PROXY header, which the Kafka protocol does not have;"
-            + " switch the PROXY protocol off in the load balancer");
+            + " switch the PROXY protocol off in the load balancer, or list it in gregor.proxy.protocol.addresses");
 
     private final String explanation;
 

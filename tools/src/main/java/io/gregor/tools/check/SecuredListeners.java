@@ -4,6 +4,7 @@ import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.ListenerCheck;
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.network.TrustedProxies;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -32,6 +33,11 @@ final class SecuredListeners {
                 .toList()) {
             ListenerSecurity security = security(endpoint, config.values());
             String subject = "listener " + security.listener().value();
+            try {
+                TrustedProxies.of(security.listener(), config.values());
+            } catch (KafkaException refusal) {
+                refusals.add(findings.reason(refusal));
+            }
             if (Stream.of(GregorConfigs.CHANNEL_LAYER_CONFIG, GregorConfigs.AUTHENTICATOR_CONFIG)
                     .anyMatch(key ->
                             !Objects.toString(security.settings().get(key), "").isBlank())) {

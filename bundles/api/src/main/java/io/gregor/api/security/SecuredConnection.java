@@ -1,6 +1,8 @@
 package io.gregor.api.security;
 
+import java.net.InetAddress;
 import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.osgi.annotation.versioning.ProviderType;
@@ -25,6 +27,15 @@ public interface SecuredConnection {
      * @return a key that stays valid for the connection's lifetime, even if the connection migrates to another selector
      */
     SelectionKey key();
+
+    /**
+     * The client's address. Any thread.
+     *
+     * @return the one in the PROXY header of a trusted load balancer, or else that of the socket's peer
+     */
+    default InetAddress clientAddress() {
+        return ((SocketChannel) key().channel()).socket().getInetAddress();
+    }
 
     /**
      * The registry for what the handshake reveals about the client: its software (KIP-511) and the negotiated cipher.

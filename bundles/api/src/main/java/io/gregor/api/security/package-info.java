@@ -3,7 +3,7 @@
  * (none, SASL) on top of it identifies the client. A security protocol combines one of each.
  */
 @Export
-@Version("2.0.0")
+@Version("2.1.0")
 @NullMarked
 package io.gregor.api.security;
 

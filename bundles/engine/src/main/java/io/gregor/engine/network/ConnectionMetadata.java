@@ -1,14 +1,26 @@
 package io.gregor.engine.network;
 
+import java.net.InetSocketAddress;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.network.CipherInformation;
 import org.apache.kafka.common.network.ClientInformation;
 import org.jspecify.annotations.Nullable;
 
-/** The cipher and the client software recorded before the first request. Shared: one thread at a time writes. */
+/** The address, cipher and software of the client, recorded before the first request. Shared: one thread at a time writes. */
 public final class ConnectionMetadata implements ChannelMetadataRegistry {
     private volatile @Nullable CipherInformation cipher;
     private volatile @Nullable ClientInformation client;
+    private volatile @Nullable InetSocketAddress address;
+
+    /** Sets the peer of the socket, or the client that its PROXY header names. */
+    public void registerAddress(InetSocketAddress ofClient) {
+        address = ofClient;
+    }
+
+    /** Null until it is registered. */
+    public @Nullable InetSocketAddress address() {
+        return address;
+    }
 
     @Override
     public void registerCipherInformation(CipherInformation agreed) {

@@ -91,7 +91,8 @@ public final class ValueRefusal {
                 "id@host:port of each controller, with a port up to 65535, for example 1@127.0.0.1:9093";
             case QuorumConfig.QUORUM_BOOTSTRAP_SERVERS_CONFIG ->
                 "host:port of each controller, without id@ and with a port up to 65535, for example 127.0.0.1:9093";
-            case GregorConfigs.HTTP_LISTENERS_CONFIG -> String.valueOf(key.validator);
+            case GregorConfigs.HTTP_LISTENERS_CONFIG, GregorConfigs.PROXY_PROTOCOL_ADDRESSES_CONFIG ->
+                String.valueOf(key.validator);
             default -> "one or more of " + choices(key);
         };
     }

@@ -59,7 +59,7 @@ public final class ListenerSasl implements ListenerAuthenticator {
                 layer,
                 maxFrameBytes,
                 buffering -> newKafkaAuthenticator(
-                        buffering, connection, TlsPrincipals.settings(authenticatorSettings, layer)));
+                        buffering, connection, TlsPrincipals.settings(authenticatorSettings, layer, connection)));
     }
 
     @Override

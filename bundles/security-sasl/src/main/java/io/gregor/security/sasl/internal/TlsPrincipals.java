@@ -1,12 +1,13 @@
 package io.gregor.security.sasl.internal;
 
+import io.gregor.api.security.SecuredConnection;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.network.ChannelBuilders;
@@ -20,30 +21,30 @@ import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuild
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the TLS session of a SASL_SSL connection to the configured principal builder. Kafka's authenticator cannot
- * find the session, because its layer is a {@link BufferingTransportLayer}. Owned by the thread that currently works on
- * the connection.
+ * Passes the TLS session and the address of a proxied client to the configured principal builder. Kafka's authenticator
+ * finds neither in its {@link BufferingTransportLayer}. Owned by the thread that currently works on the connection.
  */
 public final class TlsPrincipals implements KafkaPrincipalBuilder, Configurable, Closeable {
     private static final String ORIGINAL_SETTINGS = "gregor.sasl.told";
     private static final String LAYER = "gregor.sasl.tls.layer";
+    private static final String CLIENT = "gregor.sasl.client";
 
     private @Nullable KafkaPrincipalBuilder builder;
     private @Nullable SslTransportLayer layer;
+    private @Nullable InetAddress client;
 
-    /**
-     * Returns settings that put this class in front of a custom principal builder. Unchanged without one, or without
-     * TLS.
-     */
-    static Map<String, Object> settings(Map<String, Object> settings, TransportLayer layer) {
+    /** Returns settings that put this class in front of a custom principal builder. Unchanged without one. */
+    static Map<String, Object> settings(
+            Map<String, Object> settings, TransportLayer layer, SecuredConnection connection) {
         Object named = settings.get(BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG);
-        if (!(layer instanceof SslTransportLayer) || named == null || named == DefaultKafkaPrincipalBuilder.class) {
+        if (named == null || named == DefaultKafkaPrincipalBuilder.class) {
             return settings;
         }
         Map<String, Object> asking = new HashMap<>(settings);
         asking.put(BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG, TlsPrincipals.class);
         asking.put(ORIGINAL_SETTINGS, settings);
         asking.put(LAYER, layer);
+        asking.put(CLIENT, connection.clientAddress());
         return asking;
     }
 
@@ -51,7 +52,8 @@ public final class TlsPrincipals implements KafkaPrincipalBuilder, Configurable,
     @SuppressWarnings("unchecked")
     public void configure(Map<String, ?> settings) {
         builder = ChannelBuilders.createPrincipalBuilder((Map<String, ?>) settings.get(ORIGINAL_SETTINGS), null, null);
-        layer = (SslTransportLayer) settings.get(LAYER);
+        layer = settings.get(LAYER) instanceof SslTransportLayer tls ? tls : null;
+        client = (InetAddress) settings.get(CLIENT);
     }
 
     private KafkaPrincipalBuilder builder() {
@@ -61,15 +63,14 @@ public final class TlsPrincipals implements KafkaPrincipalBuilder, Configurable,
     @Override
     public KafkaPrincipal build(AuthenticationContext context) {
         SaslAuthenticationContext sasl = (SaslAuthenticationContext) context;
-        SSLSession session =
-                Objects.requireNonNull(layer, "configured with the layer").sslSession();
+
         return builder()
                 .build(new SaslAuthenticationContext(
                         sasl.server(),
                         sasl.securityProtocol(),
-                        sasl.clientAddress(),
+                        client,
                         sasl.listenerName(),
-                        Optional.of(session)));
+                        Optional.ofNullable(layer).map(SslTransportLayer::sslSession)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gregor.transport.internal.connection;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -26,13 +27,18 @@ public final class AcceptedSocket {
     }
 
     private final SocketChannel socket;
-    private final InetAddress address;
+    private final InetSocketAddress client;
     private final ListenerQuota quota;
     private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
 
     public AcceptedSocket(SocketChannel socket, InetAddress address, ListenerQuota quota) {
+        this(socket, new InetSocketAddress(address, socket.socket().getPort()), quota);
+    }
+
+    /** Behind a proxy, the client is not the peer of the socket. */
+    public AcceptedSocket(SocketChannel socket, InetSocketAddress client, ListenerQuota quota) {
         this.socket = socket;
-        this.address = address;
+        this.client = client;
         this.quota = quota;
         quota.occupySlot();
     }
@@ -42,7 +48,11 @@ public final class AcceptedSocket {
     }
 
     public InetAddress address() {
-        return address;
+        return client.getAddress();
+    }
+
+    InetSocketAddress client() {
+        return client;
     }
 
     ListenerQuota quota() {
@@ -67,9 +77,9 @@ public final class AcceptedSocket {
         try {
             socket.close();
         } catch (IOException e) {
-            LOGGER.debug("closing a socket failed: client={} reason={}", address, e.toString());
+            LOGGER.debug("closing a socket failed: client={} reason={}", address(), e.toString());
         } finally {
-            quota.leave(address, before == State.EVICTED);
+            quota.leave(address(), before == State.EVICTED);
         }
     }
 }

@@ -71,7 +71,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
 
     ClientConnection(Parts parts, Processor owner, TransportContext transport, ConnectionTraffic traffic) {
         this.parts = parts;
-        this.clientPort = parts.accepted().socket().socket().getPort();
+        this.clientPort = parts.accepted().client().getPort();
 
         this.frames = new FrameReader(
                 transport.maxRequestBytes(), transport.memory(), transport.frameBuffers(), this::memoryGranted);

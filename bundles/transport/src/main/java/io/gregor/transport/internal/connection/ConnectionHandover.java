@@ -7,6 +7,7 @@ import io.gregor.transport.internal.security.ConnectionSecurity;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -40,7 +41,8 @@ public final class ConnectionHandover {
         ListenerChannels channels = ListenerChannels.of(left.channels());
         DelegatingSelectionKey key = left.security().key();
         SocketChannel socket = (SocketChannel) key.channel();
-        AcceptedSocket accepted = new AcceptedSocket(socket, socket.socket().getInetAddress(), quota);
+        AcceptedSocket accepted = new AcceptedSocket(
+                socket, Objects.requireNonNull(left.security().metadata().address()), quota);
         quota.inherit(accepted.address());
         ConnectionSecurity security = new ConnectionSecurity(
                 left.id(),

@@ -6,6 +6,7 @@ import io.gregor.transport.internal.security.ConnectionSecurity;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -142,11 +143,12 @@ final class NewConnections {
 
     private ClientConnection open(AcceptedSocket accepted, ListenerChannels now, long nowNs) throws IOException {
         SocketChannel socket = accepted.socket();
-        String connectionId = nextId(socket.socket());
+        String connectionId = nextId(socket.socket(), accepted.client());
         DelegatingSelectionKey key = new DelegatingSelectionKey(socket, SelectionKey.OP_READ);
         SelectionKey registration = key.register(selector);
         ConnectionSecurity security = new ConnectionSecurity(
                 connectionId, key, transport.handshakeExecutor(now.listener()), transport.gate()::versions);
+        security.facts().registerAddress(accepted.client());
         SecureChannel channel = new SecureChannel(security, now.layer().part().open(security.lasting()), now, nowNs);
         ClientConnection.Parts parts =
                 new ClientConnection.Parts(connectionId, now, accepted, key, channel, new Mailbox());
@@ -156,11 +158,11 @@ final class NewConnections {
         return connection;
     }
 
-    private String nextId(Socket socket) {
+    private String nextId(Socket socket, InetSocketAddress client) {
         int index = nextIndex;
         nextIndex = index == Integer.MAX_VALUE ? 0 : index + 1;
         return socket.getLocalAddress().getHostAddress() + ":" + socket.getLocalPort() + "-"
-                + socket.getInetAddress().getHostAddress() + ":" + socket.getPort() + "-" + processor.id() + "-"
+                + client.getAddress().getHostAddress() + ":" + client.getPort() + "-" + processor.id() + "-"
                 + index;
     }
 }

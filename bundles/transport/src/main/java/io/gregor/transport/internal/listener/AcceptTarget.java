@@ -1,7 +1,9 @@
 package io.gregor.transport.internal.listener;
 
+import io.gregor.shared.network.AddressRanges;
 import io.gregor.transport.internal.connection.ProcessorRoundRobin;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
+import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
@@ -11,5 +13,11 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  * @param protocol its security protocol
  * @param quota its connection quota
  * @param roundRobin its processors
+ * @param proxies who must send a PROXY header now
  */
-record AcceptTarget(String listener, SecurityProtocol protocol, ListenerQuota quota, ProcessorRoundRobin roundRobin) {}
+record AcceptTarget(
+        String listener,
+        SecurityProtocol protocol,
+        ListenerQuota quota,
+        ProcessorRoundRobin roundRobin,
+        Supplier<AddressRanges> proxies) {}

@@ -5,6 +5,7 @@ import io.gregor.internal.node.EngineThread;
 import io.gregor.transport.internal.connection.AcceptedSocket;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.connection.TransportSettings;
+import io.gregor.transport.internal.limits.IdleWheel;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
 final class Acceptor implements Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.Acceptor");
 
+    private static final long LAST_HEADERS_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final TransportContext transport;
     private final ListeningSocket port;
     private final ServerSocketChannel server;
@@ -57,7 +60,7 @@ final class Acceptor implements Runnable {
         this.port = port;
         this.server = port.channel();
         this.selector = Selector.open();
-        this.admission = new ConnectionAdmission(transport, server, selector::wakeup);
+        this.admission = new ConnectionAdmission(transport, server, selector);
         this.thread = EngineThread.nonDaemon("data-plane-kafka-socket-acceptor", this);
     }
 
@@ -169,7 +172,11 @@ final class Acceptor implements Runnable {
             SelectionKey key = server.register(selector, SelectionKey.OP_ACCEPT);
             while (!closed && !finishing) {
                 boolean mayHaveBacklog = await(key);
-                settled.countDown();
+                CountDownLatch asked = settled;
+                if (asked.getCount() > 0) {
+                    finishProxied(key);
+                    asked.countDown();
+                }
                 if (mayHaveBacklog) {
                     acceptAll();
                 }
@@ -177,6 +184,7 @@ final class Acceptor implements Runnable {
             if (!keepsPort) {
                 acceptAll();
             }
+            finishProxied(key);
         } catch (InterruptedException e) {
             LOGGER.debug("acceptor interrupted: thread={}", thread.getName());
         } catch (Throwable fault) {
@@ -193,15 +201,53 @@ final class Acceptor implements Runnable {
     }
 
     /** Waits for a client, a free slot or the end of a pause. Returns whether clients may be in the backlog. */
-    private boolean await(SelectionKey key) throws IOException {
+    private boolean await(SelectionKey key) throws IOException, InterruptedException {
         boolean wasBlocked = admission.isBlocked();
         key.interestOps(wasBlocked ? 0 : SelectionKey.OP_ACCEPT);
         boolean[] isReady = {wasBlocked};
         selector.select(
-                ready -> isReady[0] = true,
+                ready -> isReady[0] |= !readHeader(ready),
                 admission.untilNextMs(transport.time().nanoseconds()));
         admission.closeDue();
+        takeProxied();
         return isReady[0];
+    }
+
+    /** Returns false for the key of the port. */
+    private boolean readHeader(SelectionKey ready) {
+        if (ready.attachment() instanceof ProxiedSockets.Waiting one) {
+            admission.proxied().read(one);
+            return true;
+        }
+        return false;
+    }
+
+    /** Returns whether there was a socket with a complete header. */
+    private boolean takeProxied() throws InterruptedException {
+        ProxiedSockets proxied = admission.proxied();
+        boolean hasAny = proxied.hasKnown();
+        for (var known = proxied.poll(); known != null; known = proxied.poll()) {
+            AcceptedSocket accepted =
+                    admission.admit(known.from().to(), known.from().socket(), known.client());
+            if (accepted != null) {
+                take(known.from().to(), accepted);
+            }
+        }
+        return hasAny;
+    }
+
+    /** Gives the headers on their way a moment, before the processors that would take their sockets end. */
+    private void finishProxied(SelectionKey key) throws IOException, InterruptedException {
+        long endNs = transport.time().nanoseconds() + LAST_HEADERS_NS;
+        while (admission.proxied().nextNs() != IdleWheel.NEVER
+                && !thread.isInterrupted()
+                && endNs - transport.time().nanoseconds() > 0) {
+            key.interestOps(0);
+            selector.select(this::readHeader, transport.untilMs(endNs));
+            takeProxied();
+        }
+        admission.proxied().closeAll();
+        selector.wakeup(); // the wait may have used up one that was meant for the main loop
     }
 
     private void acceptAll() throws InterruptedException {
@@ -212,7 +258,7 @@ final class Acceptor implements Runnable {
             if (next != null) {
                 take(to, next);
             }
-        } while (next != null && !closed);
+        } while ((takeProxied() || next != null) && !closed);
     }
 
     private void take(AcceptTarget to, AcceptedSocket accepted) throws InterruptedException {

@@ -3,11 +3,12 @@ package io.gregor.transport.internal.listener;
 import io.gregor.shared.room.OpenFiles;
 import io.gregor.transport.internal.connection.AcceptedSocket;
 import io.gregor.transport.internal.connection.TransportContext;
-import io.gregor.transport.internal.limits.ConnectionRateQuotas;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.metrics.RateLimitedLog;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
@@ -39,16 +40,21 @@ final class ConnectionAdmission {
     private final Runnable whenFree;
     private final RateLimitedLog failures;
     private final ThrottledSockets throttled = new ThrottledSockets();
+    private final ProxiedSockets proxied;
     private long pausedUntilNs;
     private long acceptsUntilFileCount;
     private long blockedSinceNs = OPEN;
 
-    /** Any thread calls {@code whenFree} when a connection slot may be free again. */
-    ConnectionAdmission(TransportContext transport, ServerSocketChannel server, Runnable whenFree) {
+    /** Any thread wakes the selector when a connection slot may be free again. */
+    ConnectionAdmission(TransportContext transport, ServerSocketChannel server, Selector selector) {
         this.transport = transport;
         this.time = transport.time();
         this.server = server;
-        this.whenFree = whenFree;
+        this.whenFree = selector::wakeup;
+        this.proxied = new ProxiedSockets(
+                selector,
+                (one, reason) ->
+                        refuse(one.to(), one.socket(), one.socket().socket().getInetAddress(), reason));
         this.failures = new RateLimitedLog(time);
         this.pausedUntilNs = time.nanoseconds();
     }
@@ -60,24 +66,30 @@ final class ConnectionAdmission {
 
     /** The acceptor's select timeout; 0 means no timeout. */
     long untilNextMs(long nowNs) {
-        long nextNs = throttled.nextNs();
+        long nextNs = Math.min(throttled.nextNs(), proxied.nextNs());
         if (isBlocked() && pausedUntilNs - nowNs > 0) {
             nextNs = Math.min(nextNs, pausedUntilNs);
         }
         return nextNs == IdleWheel.NEVER ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(nextNs - nowNs) + 1);
     }
 
-    /** Closes throttled sockets whose throttle time has passed. */
+    /** Closes throttled sockets whose throttle time has passed, and those whose PROXY header is late. */
     void closeDue() {
         throttled.closeDue(time.nanoseconds());
+        proxied.closeDue(time.nanoseconds());
     }
 
-    /** Closes all throttled sockets. */
+    /** Closes all sockets that it holds. */
     void close() {
         throttled.closeAll();
+        proxied.closeAll();
     }
 
-    /** Accepts the next client; null if the backlog is empty or accepting {@link #isBlocked}. */
+    ProxiedSockets proxied() {
+        return proxied;
+    }
+
+    /** Accepts the next client; null if the backlog is empty, accepting {@link #isBlocked}, or a proxied one is due. */
     @Nullable
     AcceptedSocket next(AcceptTarget to) {
         while (!block(to)) {
@@ -87,7 +99,7 @@ final class ConnectionAdmission {
                 return null;
             }
             AcceptedSocket accepted = admit(to, socket);
-            if (accepted != null) {
+            if (accepted != null || proxied.hasKnown()) {
                 return accepted;
             }
         }
@@ -121,28 +133,41 @@ final class ConnectionAdmission {
     }
 
     private @Nullable AcceptedSocket admit(AcceptTarget to, SocketChannel socket) {
-        InetAddress address = socket.socket().getInetAddress();
+        InetSocketAddress peer = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
         boolean isProtected = to.quota().isProtected();
-        ConnectionRateQuotas.OfListener rate = to.quota().creationRate();
-        long waitMs = rate.count(isProtected);
+        long waitMs = to.quota().creationRate().count(isProtected);
         if (waitMs > 0) {
             pausedUntilNs = time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         }
+        if (!hasFileToSpare(isProtected || transport.quotas().isOfController())) {
+            return refuse(to, socket, peer.getAddress(), OpenFiles.shortage());
+        }
+        if (to.proxies().get().contain(peer.getAddress())) {
+            proxied.add(to, socket, peer, time.nanoseconds());
+            return null;
+        }
+        return admit(to, socket, peer);
+    }
+
+    /** Applies the limits of the client's address; null if they refuse it. */
+    @Nullable
+    AcceptedSocket admit(AcceptTarget to, SocketChannel socket, InetSocketAddress client) {
+        InetAddress address = client.getAddress();
         boolean isExempt = transport.quotas().isExempt(address, socket.socket().getLocalAddress());
-        long lateMs = isExempt ? 0 : rate.countAddress(address, isProtected);
+        long lateMs = isExempt
+                ? 0
+                : to.quota().creationRate().countAddress(address, to.quota().isProtected());
         if (lateMs > 0) {
             to.quota().releaseSlot();
             failures.note("connection_creation_rate is exceeded", to.listener(), address.getHostAddress());
             throttled.add(socket, time.nanoseconds() + TimeUnit.MILLISECONDS.toNanos(lateMs));
             return null;
         }
-        if (!hasFileToSpare(isProtected || transport.quotas().isOfController())) {
-            return refuse(to, socket, OpenFiles.shortage());
-        }
+
         if (!isExempt && !to.quota().tryAddress(address)) {
-            return refuse(to, socket, "max.connections.per.ip is reached");
+            return refuse(to, socket, address, "max.connections.per.ip is reached");
         }
-        AcceptedSocket accepted = new AcceptedSocket(socket, address, to.quota());
+        AcceptedSocket accepted = new AcceptedSocket(socket, client, to.quota());
         transport.excess().closeIfOver();
         return accepted;
     }
@@ -156,9 +181,11 @@ final class ConnectionAdmission {
         return acceptsUntilFileCount-- > 0;
     }
 
-    private @Nullable AcceptedSocket refuse(AcceptTarget to, SocketChannel socket, String reason) {
+    private @Nullable AcceptedSocket refuse(AcceptTarget to, SocketChannel socket, InetAddress client, String reason) {
         to.quota().releaseSlot();
-        failures.note(reason, to.listener(), socket.socket().getInetAddress().getHostAddress());
+        if (!reason.isEmpty()) {
+            failures.note(reason, to.listener(), client.getHostAddress());
+        }
         Utils.closeQuietly(socket, "refused socket");
         return null;
     }

@@ -291,7 +291,11 @@ final class Listener {
 
     private AcceptTarget target(Setup now) {
         return new AcceptTarget(
-                now.configured().listener(), now.configured().securityProtocol(), quota, processors.roundRobin());
+                now.configured().listener(),
+                now.configured().securityProtocol(),
+                quota,
+                processors.roundRobin(),
+                () -> setup().settings().proxies());
     }
 
     /** What a successor needs to go on. */

@@ -73,7 +73,8 @@ final class ListenerClasses implements PreparedChange {
                 before.channelLayer(),
                 before.authenticator(),
                 before.hasPrincipalBuilder(),
-                before.isDrainedOnChange());
+                before.isDrainedOnChange(),
+                before.proxies());
     }
 
     private static Class<?> reloaded(Class<?> type, ClassLoader loader) {

@@ -22,9 +22,12 @@ public final class ChannelPrincipal implements Authenticator {
     private final TransportLayer layer;
     private final KafkaPrincipalBuilder principals;
     private final String listener;
+    private final InetAddress client;
 
     /** The connection owns the principal builder and closes it. */
-    public ChannelPrincipal(TransportLayer layer, KafkaPrincipalBuilder principals, String listener) {
+    public ChannelPrincipal(
+            TransportLayer layer, KafkaPrincipalBuilder principals, String listener, InetAddress client) {
+        this.client = client;
         this.layer = layer;
         this.principals = principals;
         this.listener = listener;
@@ -35,7 +38,7 @@ public final class ChannelPrincipal implements Authenticator {
 
     @Override
     public KafkaPrincipal principal() {
-        InetAddress client = layer.socketChannel().socket().getInetAddress();
+
         AuthenticationContext context = layer instanceof SslTransportLayer tls
                 ? new SslAuthenticationContext(tls.sslSession(), client, listener)
                 : new PlaintextAuthenticationContext(client, listener);

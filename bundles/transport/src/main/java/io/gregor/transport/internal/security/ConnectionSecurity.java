@@ -7,7 +7,9 @@ import io.gregor.internal.dispatch.ApiVersionsResponses;
 import io.gregor.internal.handover.Relay;
 import io.gregor.internal.resident.transport.ConnectionState;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.channels.SelectionKey;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -110,6 +112,11 @@ public final class ConnectionSecurity implements SecuredConnection {
     @Override
     public SelectionKey key() {
         return key;
+    }
+
+    @Override
+    public InetAddress clientAddress() {
+        return Objects.requireNonNull(metadata.address()).getAddress();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.network.AddressRanges;
+import io.gregor.shared.network.TrustedProxies;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param authenticator the authenticator's name; empty for the protocol's default
  * @param hasPrincipalBuilder whether {@code principal.builder.class} is set for it
  * @param isDrainedOnChange {@code gregor.listener.drain.on.change}
+ * @param proxies {@code gregor.proxy.protocol.addresses}
  */
 public record ListenerSettings(
         ListenerSecurity security,
@@ -31,14 +34,15 @@ public record ListenerSettings(
         String channelLayer,
         String authenticator,
         boolean hasPrincipalBuilder,
-        boolean isDrainedOnChange) {
+        boolean isDrainedOnChange,
+        AddressRanges proxies) {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.ListenerSettings");
     private static final String CLIENT_AUTH = BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG;
     private static final String NO_CLIENT_AUTH = "none";
 
     public ListenerSettings withNetworkThreads(int count) {
         return new ListenerSettings(
-                security, count, channelLayer, authenticator, hasPrincipalBuilder, isDrainedOnChange);
+                security, count, channelLayer, authenticator, hasPrincipalBuilder, isDrainedOnChange, proxies);
     }
 
     /** Reads the settings. Kafka's parsers load classes, so the context class loader must find the plugins' classes. */
@@ -63,7 +67,8 @@ public record ListenerSettings(
                 name(settings, GregorConfigs.CHANNEL_LAYER_CONFIG),
                 name(settings, GregorConfigs.AUTHENTICATOR_CONFIG),
                 hasOwn(values.originals(), prefix, BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG),
-                Boolean.parseBoolean(name(settings, GregorConfigs.LISTENER_DRAIN_ON_CHANGE_CONFIG)));
+                Boolean.parseBoolean(name(settings, GregorConfigs.LISTENER_DRAIN_ON_CHANGE_CONFIG)),
+                TrustedProxies.of(name, values));
     }
 
     /** As in Kafka, the node's {@code ssl.client.auth} applies only to SSL. SASL_SSL needs the prefixed key. */

@@ -1,0 +1,106 @@
+package io.gregor.transport.internal.listener;
+
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.transport.internal.limits.IdleWheel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The sockets of trusted proxies until their {@link ProxyHeader} is read. Owned by the acceptor thread. */
+final class ProxiedSockets {
+    static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+    static final int MAX_WAITING = 1_024;
+
+    /** A socket that holds a slot of its listener. */
+    record Waiting(AcceptTarget to, SocketChannel socket, ProxyHeader header, long dueNs) {}
+
+    record Known(Waiting from, InetSocketAddress client) {}
+
+    private final Selector selector;
+    private final BiConsumer<Waiting, String> refuse;
+    private final Set<Waiting> waiting = new LinkedHashSet<>();
+    private final Queue<Known> known = new ArrayDeque<>();
+
+    /** {@code refuse} closes a socket; the reason is empty if the proxy has closed it, as a health check does. */
+    ProxiedSockets(Selector selector, BiConsumer<Waiting, String> refuse) {
+        this.selector = selector;
+        this.refuse = refuse;
+    }
+
+    void add(AcceptTarget to, SocketChannel socket, InetSocketAddress proxy, long nowNs) {
+        if (waiting.size() == MAX_WAITING) {
+            drop(waiting.iterator().next(), "is late");
+        }
+        Waiting one = new Waiting(to, socket, new ProxyHeader(proxy), nowNs + LIMIT_NS);
+        waiting.add(one);
+        read(one);
+    }
+
+    /** Reads what has arrived. */
+    void read(Waiting one) {
+        try {
+            one.socket().configureBlocking(false);
+            InetSocketAddress client = one.header().read(one.socket());
+            if (client == null) {
+                one.socket().register(selector, SelectionKey.OP_READ, one);
+            } else {
+                Optional.ofNullable(one.socket().keyFor(selector)).ifPresent(SelectionKey::cancel);
+                waiting.remove(one);
+                known.add(new Known(one, client));
+            }
+        } catch (ProtocolException wrong) {
+            drop(one, String.valueOf(wrong.getMessage()));
+        } catch (IOException closed) {
+            drop(one, "");
+        }
+    }
+
+    boolean hasKnown() {
+        return !known.isEmpty();
+    }
+
+    /** The next socket whose header is complete. */
+    @Nullable
+    Known poll() {
+        return known.poll();
+    }
+
+    /** When the oldest is late. */
+    long nextNs() {
+        return waiting.isEmpty() ? IdleWheel.NEVER : waiting.iterator().next().dueNs();
+    }
+
+    void closeDue(long nowNs) {
+        while (!waiting.isEmpty() && nowNs - nextNs() >= 0) {
+            drop(waiting.iterator().next(), "is late");
+        }
+    }
+
+    void closeAll() {
+        List.copyOf(waiting).forEach(one -> drop(one, ""));
+        known.forEach(one -> drop(one.from(), ""));
+        known.clear();
+    }
+
+    private void drop(Waiting one, String fault) {
+        waiting.remove(one);
+        refuse.accept(
+                one,
+                fault.isEmpty()
+                        ? ""
+                        : "its PROXY header " + fault + "; have the load balancer send one, or take it out of "
+                                + GregorConfigs.PROXY_PROTOCOL_ADDRESSES_CONFIG);
+    }
+}
