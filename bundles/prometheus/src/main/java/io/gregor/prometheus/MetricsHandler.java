@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Updates;
 import io.gregor.prometheus.internal.Lag;
 import io.gregor.prometheus.internal.Page;
 import io.gregor.prometheus.internal.ScrapeRequest;
@@ -14,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ public final class MetricsHandler implements HttpHandler {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     private volatile @Nullable Plugins plugins;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable Updates updates;
 
     @GuardedBy("this")
     private @Nullable Scraper scraper;
@@ -99,7 +104,9 @@ public final class MetricsHandler implements HttpHandler {
                     metrics,
                     ManagementFactory.getPlatformMBeanServer(),
                     this::plugins,
-                    this::lag));
+                    this::lag,
+                    () -> Optional.ofNullable(updates)
+                            .map(known -> known.status().running().version())));
         }
         return scraper;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ final class Catalog {
     private final LagMetrics lag = new LagMetrics(families);
     private final Families.Group<KafkaMetric> kafka =
             families.group(metric -> KafkaNames.attribute(metric.metricName(), metric::metricValue));
-    private final Families.Group<Name> plugins =
+    private final Families.Group<Name> facts =
             families.group(name -> List.of(Series.number(name, Type.GAUGE, () -> 1)));
 
     Catalog(Sources sources) {
@@ -37,8 +38,11 @@ final class Catalog {
         yammer.update(changes.ofYammer());
         beans.update(changes.ofBeans());
         kafka.update(List.copyOf(sources.kafka().metrics().values()));
-        plugins.update(
-                sources.plugins().get().stream().map(Catalog::state).distinct().toList());
+        facts.update(Stream.concat(
+                        sources.plugins().get().stream().map(Catalog::state).distinct(),
+                        sources.version().get().stream()
+                                .map(version -> new Name("gregor_release", Map.of("version", version))))
+                .toList());
         if (groups != null) {
             lag.update(groups);
         }

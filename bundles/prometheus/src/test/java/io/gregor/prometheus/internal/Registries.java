@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.management.MBeanServer;
@@ -23,7 +24,8 @@ final class Registries implements AutoCloseable {
     final MBeanServer beans = MBeanServerFactory.newMBeanServer();
     final List<GroupLag> groups = new ArrayList<>();
     int leftOut;
-    final Scraper scraper = new Scraper(new Sources(yammer, kafka, beans, List::of, () -> new Lag(groups, leftOut)));
+    final Scraper scraper =
+            new Scraper(new Sources(yammer, kafka, beans, List::of, () -> new Lag(groups, leftOut), Optional::empty));
 
     static MetricName named(String bean) {
         return new MetricName("group", "type", "name", null, bean);

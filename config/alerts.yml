@@ -1,0 +1,73 @@
+# Alert rules for Prometheus, which scrapes /metrics of each node. With several clusters, give each its own job.
+groups:
+  - name: gregor
+    rules:
+      - alert: GregorNodeDown
+        expr: up == 0 and on (job, instance) last_over_time(gregor_release[1d])
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. Run gregor status there."
+      - alert: GregorNoActiveController
+        expr: sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) < 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The quorum has no leader. Start a majority of the controllers.
+      - alert: GregorPartitionsOffline
+        expr: max by (job) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions have no leader. Run replica:list --problems."
+      - alert: GregorPartitionsUnderMinIsr
+        expr: sum by (job) (kafka_server_replicamanager_underminisrpartitioncount) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions refuse acks=all. Run replica:list --problems."
+      - alert: GregorPartitionsUnderReplicated
+        expr: sum by (job) (kafka_server_replicamanager_underreplicatedpartitions) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions lack a replica. Run replica:list --problems."
+      - alert: GregorLogDirectoryOffline
+        expr: kafka_log_logmanager_offlinelogdirectorycount > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A disk of {{ $labels.instance }} has failed. Run log-dir:list there."
+      - alert: GregorGroupLags
+        expr: max by (job, consumergroup, topic) (kafka_consumergroup_lag_sum) > 10000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}. Run group:members."
+      - alert: GregorCertificateExpires
+        expr: gregor_certificates_expires_in_ms < 14 * 86400000
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} expires within 14 days. Run certificate:list there."
+      - alert: GregorPluginBroken
+        expr: gregor_plugin_state{state="broken"}
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }} is broken on {{ $labels.instance }}. Run plugin:list there."
+      - alert: GregorUnguardedBroker
+        expr: max by (job) (kafka_server_gregor_node_unguarded_broker_count) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A broker serves guarded topics without their plugins. Run gregor status.
+      - alert: GregorProducerLimitNear
+        expr: gregor_producer_limit_entries / gregor_producer_limit_max_entries > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} will soon refuse new producers. See gregor.producer.entries.max."
+      - alert: GregorReleasesDiffer
+        expr: count by (job) (count by (job, version) (gregor_release)) > 1
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: An update has not reached all nodes. Run update:show --cluster.
