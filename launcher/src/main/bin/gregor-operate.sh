@@ -24,11 +24,15 @@ TEXT
 
 drain_usage() {
   cat <<'TEXT'
-usage: gregor drain [--home DIR] [--delay SECONDS] [--no-stop] [--dry-run]
+usage: gregor drain [--home DIR] [--when-safe [--timeout SECONDS]] [--delay SECONDS] [--no-stop] [--dry-run]
 
 Takes the node out of service: /readyz fails, leaders move to other brokers, each connection
 is closed after its last response, and the node stops.
 
+  --when-safe      first waits until the stop costs neither min ISR nor the quorum; with --dry-run,
+                   the exit status tells whether that is so now
+  --timeout SECONDS
+                   gives up that wait, and leaves the node as it is (default: never)
   --delay SECONDS  serves on for this long after /readyz fails, for load balancers (default: 0)
   --no-stop        leaves the stop to a supervisor, as in a preStop hook
   --dry-run        only counts the partitions that would move, go offline or go under min ISR
@@ -139,17 +143,41 @@ report_no_node() {
   exit 3
 }
 
+# await_safety SECONDS. The wait is here and not in the node, so that Ctrl-C ends it.
+await_safety() {
+  local answer shown='' deadline=$((SECONDS + $1))
+  until answer=$(shell --home "$home" node:spare 2>&1); do
+    require_node
+    [[ $answer != unknown\ command* ]] || fail "the running release lacks --when-safe" 2
+    ((SECONDS < deadline)) || fail "not drained: $answer"
+    [[ $answer == "$shown" ]] || echo "waiting: $answer"
+    shown=$answer
+    sleep 2
+  done
+  echo "$answer"
+}
+
 drain() {
   if wants_help "$@"; then drain_usage && return; fi
   take_home "$@"
-  local argument words=() stops=true result=0
-  for argument in ${rest[@]+"${rest[@]}"}; do
-    case $argument in
-      --no-stop | --dry-run) stops= ;;
+  local words=() stops=true result=0 when_safe='' limit='' is_dry_run=''
+  set -- ${rest[@]+"${rest[@]}"}
+  while (($#)); do
+    case $1 in
+      --no-stop) stops= ;;
+      --dry-run) stops='' is_dry_run=true words+=("$1") ;;
+      --when-safe) when_safe=true ;;
+      --timeout=*) limit=${1#*=} ;;
+      --timeout) limit=${2:-none} && shift $(($# > 1)) ;;
+      *) words+=("$1") ;;
     esac
-    [[ $argument == --no-stop ]] || words+=("$argument")
+    shift
   done
+  [[ -z $limit || (-n $when_safe && $limit =~ ^[0-9]{1,9}$) ]] ||
+    fail "--timeout=$limit must be a number of seconds, and needs --when-safe" 2
   require_node
+  [[ -z $is_dry_run ]] || limit=0
+  [[ -z $when_safe ]] || await_safety $((10#${limit:-999999999}))
   [[ -z $stops ]] || trap 'fail "the drain goes on in the node; finish it with gregor stop" 130' INT
   (shell --home "$home" node:drain ${words[@]+"${words[@]}"}) || result=$?
   trap - INT

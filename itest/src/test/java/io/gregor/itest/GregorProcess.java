@@ -136,10 +136,10 @@ public final class GregorProcess implements AutoCloseable {
         launchFrom(DISTRIBUTION);
     }
 
-    /** Like {@link #launchAgain}, with any release. */
-    public void launchFrom(Path distribution) {
+    /** Like {@link #launchAgain}, with any release and more options of the start. */
+    public void launchFrom(Path distribution, String... more) {
         WarmClassArchive.ensure();
-        List<String> options = new ArrayList<>();
+        List<String> options = new ArrayList<>(List.of(more));
         // Nodes would fight over the file's HTTP port. An older release refuses the key.
         if (distribution.equals(DISTRIBUTION)
                 && config.equals("server.properties")

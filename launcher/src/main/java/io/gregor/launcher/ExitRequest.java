@@ -13,6 +13,9 @@ final class ExitRequest implements ObjIntConsumer<String> {
     /** The service property that distinguishes it from other {@code ObjIntConsumer} services. */
     static final String PROPERTY = "gregor.exit";
 
+    /** Asks the supervisor for another start; {@code EX_TEMPFAIL}. */
+    private static final int RESTART = 75;
+
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
     private final Consumer<String> onFailure;
     private final IntConsumer exit;
@@ -20,7 +23,7 @@ final class ExitRequest implements ObjIntConsumer<String> {
     /**
      * Waits for the first request.
      *
-     * @param onFailure receives the reason for a status other than 0, before anything stops
+     * @param onFailure receives the reason for a failure, before anything stops
      * @param exit may block and need not return
      */
     ExitRequest(Consumer<String> onFailure, IntConsumer exit) {
@@ -34,7 +37,7 @@ final class ExitRequest implements ObjIntConsumer<String> {
             return;
         }
         try {
-            if (requested != 0) {
+            if (isFailure(requested)) {
                 onFailure.accept(reason);
             }
         } finally {
@@ -50,5 +53,9 @@ final class ExitRequest implements ObjIntConsumer<String> {
     /** The requested status, or {@code other} if no exit was requested. */
     int statusOr(int other) {
         return status.getNow(other);
+    }
+
+    static boolean isFailure(int status) {
+        return status != 0 && status != RESTART;
     }
 }

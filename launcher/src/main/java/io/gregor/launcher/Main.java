@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Starts a node and waits until it stops. The exit status is 0 after a requested stop, and 1 after a refused start or a
- * failure. SIGTERM (143) and SIGINT (130) also stop the node cleanly. Owned by the main thread.
+ * Starts a node and waits until it stops. The exit status is 0 after a requested stop, 75 for a restart, and 1 after a
+ * refused start or a failure. SIGTERM (143) and SIGINT (130) also stop the node cleanly. Owned by the main thread.
  */
 public final class Main {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(Long.getLong("gregor.stop.limit.seconds", 180));

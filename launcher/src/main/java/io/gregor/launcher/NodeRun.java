@@ -31,7 +31,7 @@ final class NodeRun {
         this.framework = framework;
         this.stop = stop;
         this.exit = new ExitRequest(owner.onFailure(), status -> {
-            stop.run(status != 0);
+            stop.run(ExitRequest.isFailure(status));
             owner.afterExit().accept(status);
         });
     }
@@ -98,7 +98,7 @@ final class NodeRun {
 
     /** Stops the node, or waits for a stop in progress, up to the stop limit. */
     void stop() {
-        stop.run(exit.statusOr(0) != 0);
+        stop.run(ExitRequest.isFailure(exit.statusOr(0)));
     }
 
     /** Whether the framework is active and the node has not requested an exit. */

@@ -40,8 +40,13 @@ class StartScriptTest {
     }
 
     private void writeScripts(String distribution) throws IOException {
-        for (String script :
-                List.of("gregor", "gregor-jvm.sh", "gregor-operate.sh", "gregor-update.sh", "gregor-watch.sh")) {
+        for (String script : List.of(
+                "gregor",
+                "gregor-jvm.sh",
+                "gregor-operate.sh",
+                "gregor-restart.sh",
+                "gregor-update.sh",
+                "gregor-watch.sh")) {
             write(distribution + "/bin/" + script, Files.readString(Path.of("src/main/bin", script)));
         }
     }
@@ -252,6 +257,42 @@ class StartScriptTest {
     void refusesAnUnknownOptionOfTheShellAndAnEmptyHome() throws Exception {
         assertThat(run("gregor shell --hom x node:show")).hasSize(2).endsWith("status=2");
         assertThat(run("gregor start --home ''")).containsExactly("gregor: --home needs a value", "status=1");
+    }
+
+    /** The installed release is the old one, or the new one as after the update of a package. */
+    @ParameterizedTest
+    @CsvSource({"0.9.0, exit 1", "1.0.0, exit 1", "0.9.0, exec sleep 600"})
+    void supervisorFollowsAReleaseThatDoesNotStartWithThePreviousOne(String installed, String failure)
+            throws Exception {
+        String previous = installed.equals("0.9.0") ? "my dist" : "old";
+        writeScripts("old");
+        write("old/lib/launcher-0.9.0.jar", "");
+        write("my dist/lib/launcher-" + installed + ".jar", "");
+        writeScripts("node/updates/1.0.0-1");
+        write("node/updates/1.0.0-1/lib/launcher-1.0.0.jar", "");
+        write("node/updates/base", root.resolve(previous) + "\n1.0.0");
+        write("node/updates/next", "1.0.0-1");
+        write("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\ncase $* in *dist=*/updates/*) " + failure + "; esac");
+
+        assertThat(
+                        run(
+                                "GREGOR_UPDATE_START_SECONDS=3 gregor start --supervise --home node && gregor start --home node"))
+                .endsWith("status=0")
+                .filteredOn(line -> line.startsWith("-Dgregor.dist="))
+                .map(line -> line.replace("-Dgregor.dist=" + root + "/", ""))
+                .containsExactly("node/updates/1.0.0-1", previous, previous);
+    }
+
+    @Test
+    void supervisorStartsAgainOnRequestButNotAfterARefusal() throws Exception {
+        write(
+                "jdk/bin/java",
+                "#!/bin/sh\necho supervised=$GREGOR_SUPERVISED\nmkdir once 2>/dev/null && exit 75\nexit 1");
+
+        assertThat(run("gregor start --supervise --home node"))
+                .endsWith("status=1")
+                .filteredOn("supervised=true"::equals)
+                .hasSize(2);
     }
 
     private void write(String name, String text) throws IOException {

@@ -31,6 +31,7 @@ public final class NodeProcess {
     private final boolean isDetached;
     private final boolean isKilledAtExit;
     private volatile @Nullable Process process;
+    private volatile boolean isSupervised;
 
     private NodeProcess(Path home, List<String> prefix, boolean isDetached, boolean isKilledAtExit) {
         this.home = home;
@@ -77,6 +78,7 @@ public final class NodeProcess {
     public Process start(Program program, Path config, List<String> options) {
         Process started = Commands.start(command(program, program.startArguments(home, config), options), console());
         process = started;
+        isSupervised = options.contains("--supervise");
         if (isDetached) {
             try {
                 Files.writeString(home.resolve("pid"), identity(started.pid()));
@@ -84,7 +86,7 @@ public final class NodeProcess {
                 throw new UncheckedIOException(fault);
             }
         } else if (isKilledAtExit) {
-            Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> destroy(started.toHandle())));
         }
         return started;
     }
@@ -127,8 +129,15 @@ public final class NodeProcess {
 
     /** Sends SIGKILL to all before it waits, so that none of them reacts to the end of another. */
     public static void killAll(List<NodeProcess> nodes) {
-        nodes.forEach(node -> node.running().ifPresent(ProcessHandle::destroyForcibly));
+        nodes.forEach(node -> node.running().ifPresent(node::destroy));
         nodes.forEach(node -> node.awaitEnd(HANG_LIMIT));
+    }
+
+    /** A supervisor goes first, or it would start its node again. */
+    private void destroy(ProcessHandle own) {
+        List<ProcessHandle> below = isSupervised ? own.descendants().toList() : List.of();
+        own.destroyForcibly();
+        below.forEach(ProcessHandle::destroyForcibly);
     }
 
     /** Sends a signal such as {@code STOP} if the node runs. */

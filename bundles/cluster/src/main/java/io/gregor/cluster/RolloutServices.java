@@ -6,8 +6,10 @@ import io.gregor.cluster.internal.rollout.KeptRevisions;
 import io.gregor.cluster.internal.rollout.NodeRollouts;
 import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.rollout.SettingRollouts;
+import io.gregor.cluster.internal.update.NodeProcess;
 import io.gregor.cluster.internal.update.NodeServices;
 import io.gregor.cluster.internal.update.NodeUpdates;
+import io.gregor.cluster.internal.update.RestartFile;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.cluster.PeerOperation;
@@ -67,6 +69,7 @@ public final class RolloutServices implements RolloutHost, NodeServices {
     private final NodeRollouts rollouts;
     private final MetadataRegistrations nodes;
     private final CatchUp catchUp;
+    private final NodeUpdates updates;
     private final Handover handover;
     private final Slot<ClusterUpdateState> slot;
     private final ClusterUpdateState updateState;
@@ -89,7 +92,8 @@ public final class RolloutServices implements RolloutHost, NodeServices {
             @Reference Journal journal,
             @Reference NodeIdentity identity,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
-            @Reference MetadataFeed feed) {
+            @Reference MetadataFeed feed,
+            @Reference NodeProcess process) {
         this.handover = handover;
         this.slot = handover.slot(ClusterUpdateState.class);
         this.context = context;
@@ -99,6 +103,8 @@ public final class RolloutServices implements RolloutHost, NodeServices {
         Path file = Path.of(String.valueOf(context.getProperty("gregor.home")), "rollouts.json");
         catchUp = new CatchUp(this, peers, nodes, new KeptRevisions(file, identity.clusterId()));
         rollouts = new NodeRollouts(this, peers, journal, live.journal(), catchUp);
+        updates = new NodeUpdates(
+                this, this, rollouts, updateState, process, new RestartFile(file.resolveSibling("restarts.json")));
         threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
         threads.allowCoreThreadTimeOut(true);
         threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -111,7 +117,7 @@ public final class RolloutServices implements RolloutHost, NodeServices {
                 rollouts,
                 Map.of(PeerOperation.NAME, List.of(NodeRollouts.OPERATION, CatchUp.OPERATION)));
         register(Rollouts.class, rollouts, Map.of());
-        NodeUpdates updates = new NodeUpdates(this, this, rollouts, updateState);
+        updates.resume();
         register(PeerOperation.class, updates, Map.of(PeerOperation.NAME, NodeUpdates.OPERATION));
         register(ClusterUpdates.class, updates, Map.of());
         catchUp.compare();
@@ -120,6 +126,7 @@ public final class RolloutServices implements RolloutHost, NodeServices {
 
     @Deactivate
     void deactivate() {
+        updates.stop();
         catchUp.close();
         nodes.stop(STOP_LIMIT_MS);
         rollouts.close(STOP_LIMIT_MS);

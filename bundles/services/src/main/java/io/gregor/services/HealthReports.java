@@ -5,6 +5,7 @@ import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.rollout.ClusterUpdates;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -28,6 +29,9 @@ public final class HealthReports implements PeerOperation {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Updates updates;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ClusterUpdates cluster;
 
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable DispatchView dispatch;
@@ -57,8 +61,11 @@ public final class HealthReports implements PeerOperation {
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
         boolean isUpdating = Optional.ofNullable(updates)
-                .map(service -> !service.progress().isEmpty())
-                .orElse(true);
+                        .map(service -> !service.progress().isEmpty())
+                        .orElse(true)
+                || Optional.ofNullable(cluster)
+                        .filter(ClusterUpdates::isLeading)
+                        .isPresent();
         DispatchView.ApiTotals produced = Optional.ofNullable(dispatch)
                 .map(view -> view.totals().get(ApiKeys.PRODUCE.name))
                 .orElse(new DispatchView.ApiTotals(0, Map.of(), 0));

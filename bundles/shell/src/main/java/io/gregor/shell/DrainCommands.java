@@ -5,8 +5,10 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicationView;
+import io.gregor.internal.rollout.StopCheck;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
@@ -31,7 +33,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * The command behind {@code gregor drain}. The controller role keeps working: it hands over when the node stops. Shared:
+ * The commands behind {@code gregor drain}. The controller role keeps working: it hands over when the node stops. Shared:
  * any thread.
  */
 @Component
@@ -49,6 +51,9 @@ public final class DrainCommands implements CommandSet {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ControlledShutdown shutdown;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable StopCheck check;
 
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ListenersDrain listeners;
@@ -94,6 +99,21 @@ public final class DrainCommands implements CommandSet {
                             .until(open.drain(), "the listeners still drain, listener:list shows them"));
         }
         return Details.message("drained");
+    }
+
+    @Command(name = "node:spare", example = "node:spare")
+    @Descriptor("fails unless the cluster can spare this node now, without losing min ISR or the quorum")
+    public Details spare() {
+        StopCheck.Cost cost =
+                LateServices.require(check, "the quorum cannot be asked yet").cost();
+        if (!cost.obstacles().isEmpty()) {
+            throw new IllegalArgumentException(Printable.of(String.join("; ", cost.obstacles())));
+        }
+        return Details.message(
+                        cost.losses().isEmpty()
+                                ? "the cluster can spare this node"
+                                : "waiting would not help: " + String.join("; ", cost.losses()))
+                .with("losses", cost.losses());
     }
 
     /** What the cluster loses with this broker. */

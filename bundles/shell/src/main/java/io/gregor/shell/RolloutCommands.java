@@ -87,14 +87,20 @@ public final class RolloutCommands implements CommandSet {
     /** Starts what goes from node to node, and prints the lines that it reports. */
     static Details follow(
             CommandSession session, Function<Consumer<String>, CompletableFuture<Rollouts.Result>> start, String late) {
-        BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-        ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> drain(lines), PROGRESS);
-        Rollouts.Result result = waiter.until(start.apply(line -> lines.add(Printable.of(line))), late);
-        waiter.showProgress();
+        Rollouts.Result result = await(session, start, late);
         if (!result.isDone()) {
             throw new IllegalArgumentException(Printable.of(result.text()));
         }
         return Details.message(result.text());
+    }
+
+    /** Starts work that reports in lines, and prints them until it has a result. */
+    static <T> T await(CommandSession session, Function<Consumer<String>, CompletableFuture<T>> start, String late) {
+        BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+        ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> drain(lines), PROGRESS);
+        T result = waiter.until(start.apply(line -> lines.add(Printable.of(line))), late);
+        waiter.showProgress();
+        return result;
     }
 
     private static String drain(BlockingQueue<String> lines) {

@@ -9,6 +9,7 @@ import io.gregor.internal.plugin.Updates.Run;
 import io.gregor.internal.plugin.Updates.Status;
 import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
+import io.gregor.internal.rollout.ClusterUpdates.Restarts;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
@@ -21,12 +22,16 @@ import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.output.Table;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +48,12 @@ public final class UpdateCommands implements CommandSet {
     private static final String DRY_RUN = "[--dry-run]: only shows what would change, and how";
     private static final String CLUSTER = "--cluster";
     private static final String SKIP = "[--skip NODE]...: with --cluster, leaves out a node, such as one that is down";
+    private static final String RESTART =
+            "[--restart]: with --cluster, restarts one node after the other if the release needs it";
+    private static final String YES =
+            "[--yes]: accepts nodes without a supervisor, and partitions that a restart takes offline";
     private static final List<String> ONLY_OF_CLUSTER =
-            List.of("--max-errors", "--max-latency", "--allow-idle", "--skip");
+            List.of("--max-errors", "--max-latency", "--allow-idle", "--skip", "--restart", "--yes");
     private static final Duration WATCH = Duration.ofSeconds(5);
     private static final Duration LONGEST_WATCH = Duration.ofMinutes(2);
     private static final Duration STEP = Duration.ofMillis(200);
@@ -107,7 +116,7 @@ public final class UpdateCommands implements CommandSet {
     }
 
     @Command(name = "update:apply", example = "update:apply /opt/gregor-0.1.1.tar.gz --dry-run")
-    @Descriptor("takes over a newer release of Gregor without a restart: all of its changes, or none")
+    @Descriptor("takes over a newer release of Gregor, live if it can: all of its changes, or none")
     @Arguments({
         "FILE: the release's .tar.gz or folder, with its absolute path on the node's machine",
         FOR + ". With --cluster, how long the first node is watched; default 30s",
@@ -116,25 +125,84 @@ public final class UpdateCommands implements CommandSet {
         RolloutCommands.MAX_ERRORS,
         RolloutCommands.MAX_LATENCY,
         RolloutCommands.ALLOW_IDLE,
-        SKIP
+        SKIP,
+        RESTART,
+        YES
     })
     public Details apply(CommandSession session, ParsedArguments words) {
         Path distribution = words.file(0);
         if (words.has(CLUSTER)) {
-            return RolloutCommands.follow(
-                    session, lines -> cluster().apply(distribution, terms(session, words), lines), CLUSTER_LATE);
+            return lead(session, lines -> cluster().apply(distribution, terms(session, words), restarts(words), lines));
         }
-        return follow(session, updates.apply(distribution, order(session, words)));
+        return report(session, updates.apply(distribution, order(session, words)));
     }
 
     @Command(name = "update:undo", example = "update:undo")
-    @Descriptor("goes back to the release before the last update, without a restart")
-    @Arguments({FOR, DRY_RUN, "[--cluster]: on all nodes that run the newest release, one after the other", SKIP})
+    @Descriptor("goes back to the release before the last update, live if it can")
+    @Arguments({
+        FOR,
+        DRY_RUN,
+        "[--cluster]: on all nodes that run the newest release, one after the other",
+        SKIP,
+        RESTART,
+        YES
+    })
     public Details undo(CommandSession session, ParsedArguments words) {
         if (words.has(CLUSTER)) {
-            return RolloutCommands.follow(session, lines -> cluster().undo(terms(session, words), lines), CLUSTER_LATE);
+            return lead(session, lines -> cluster().undo(terms(session, words), restarts(words), lines));
         }
-        return follow(session, updates.undo(order(session, words)));
+        return report(session, updates.undo(order(session, words)));
+    }
+
+    @Command(name = "cluster:restart", example = "cluster:restart --dry-run")
+    @Descriptor("restarts one node after the other, each when no partition and no quorum suffers")
+    @Arguments({
+        "[--for TIME]: how long the first node is compared with the others; default 30s",
+        "[--dry-run]: only shows the warnings, and how long it would take",
+        RolloutCommands.MAX_ERRORS,
+        RolloutCommands.MAX_LATENCY,
+        "[--skip NODE]...: leaves out a node, such as one that is down",
+        YES
+    })
+    public Details restart(CommandSession session, ParsedArguments words) {
+        return lead(session, lines -> cluster().restart(terms(session, words).allowingIdle(), consent(words), lines));
+    }
+
+    @Command(name = "update:follow", example = "update:follow")
+    @Descriptor("follows the update or the restarts that this node leads, or repeats their result")
+    public Details follow(CommandSession session) {
+        return lead(session, cluster()::follow);
+    }
+
+    @Command(name = "update:abort", example = "update:abort")
+    @Descriptor("ends the restarts that this node leads; the nodes keep the releases that they have")
+    public Details abort(CommandSession session) {
+        if (!cluster().isLeading()) {
+            throw new IllegalArgumentException("this node leads no update; update:show --cluster shows which does");
+        }
+        cluster().abort();
+        return Details.message(
+                RolloutCommands.await(session, cluster()::follow, CLUSTER_LATE).text());
+    }
+
+    private static Details lead(
+            CommandSession session, Function<Consumer<String>, CompletableFuture<ClusterUpdates.Result>> start) {
+        ClusterUpdates.Result result = RolloutCommands.await(session, start, CLUSTER_LATE);
+        String text = Printable.of(result.text());
+        return switch (result.end()) {
+            case DONE -> Details.message(result.text());
+            case FAILED -> throw new IllegalArgumentException(text);
+            case UNCONFIRMED -> throw new StatusException(StatusException.UNCONFIRMED, text);
+            case RESTARTING -> throw new StatusException(StatusException.RESTARTING, text);
+        };
+    }
+
+    private static Restarts restarts(ParsedArguments words) {
+        return words.has("--restart") ? consent(words) : Restarts.REFUSED;
+    }
+
+    private static Restarts consent(ParsedArguments words) {
+        return words.has("--yes") ? Restarts.CONFIRMED : Restarts.ALLOWED;
     }
 
     private ClusterUpdates cluster() {
@@ -158,7 +226,7 @@ public final class UpdateCommands implements CommandSet {
         return new Order(Caller.of(session).user(), watch, words.has("--dry-run"));
     }
 
-    private Details follow(CommandSession session, Run run) {
+    private Details report(CommandSession session, Run run) {
         PrintStream console = ProgressWaiter.console(session);
         ProgressWaiter waiter = new ProgressWaiter(console, () -> Printable.of(updates.progress()), STEP);
         List<Change> changes = waiter.until(run.changes(), LATE);

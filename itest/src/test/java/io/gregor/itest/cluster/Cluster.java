@@ -8,7 +8,9 @@ import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.NodeJmx;
 import io.gregor.itest.ShellSocket;
+import io.gregor.testkit.Commands;
 import io.gregor.testkit.NodeProcess;
+import io.gregor.testkit.Program;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -277,6 +280,18 @@ public final class Cluster implements AutoCloseable {
     /** Sends a command to the shell of a {@link GregorNode}. */
     public Finished shell(int id, String command) {
         return ShellSocket.call(spec(id).home(), command);
+    }
+
+    /** Runs {@code bin/gregor} with these words on a node's home. It may take as long as a restart of every node. */
+    public Finished gregor(int id, String words) {
+        Path log = directory.resolve("command-" + UUID.randomUUID() + ".log");
+        Program program = Program.gregor(GregorProcess.DISTRIBUTION)
+                .withEnvironment(Map.of("GREGOR_HOME", spec(id).home().toString()));
+        int status = Commands.run(
+                program.command(List.of(words.split(" "))),
+                log,
+                GregorProcess.READY_LIMIT.multipliedBy(members.size() + 1L));
+        return new Finished(status, Commands.text(log));
     }
 
     /** Attaches to a node; the caller closes the result. */

@@ -14,6 +14,7 @@ public final class GregorNode implements ClusterNode {
     private final String config;
     private final Supplier<Path> distribution;
     private final GregorProcess process;
+    private String[] startOptions = {};
 
     public GregorNode(NodeSpec spec) {
         this(spec, () -> GregorProcess.DISTRIBUTION);
@@ -26,6 +27,12 @@ public final class GregorNode implements ClusterNode {
         this.config = spec.isController() ? "controller.properties" : "broker.properties";
         process = GregorProcess.prepare(
                 config, spec.home(), spec.port(), spec.port(), spec.settings().toArray(String[]::new));
+    }
+
+    /** Has it start with {@code --supervise}. */
+    public GregorNode supervised() {
+        startOptions = new String[] {"--supervise"};
+        return this;
     }
 
     @Override
@@ -43,7 +50,7 @@ public final class GregorNode implements ClusterNode {
 
     @Override
     public NodeProcess launch() {
-        process.launchFrom(distribution.get());
+        process.launchFrom(distribution.get(), startOptions);
         return process.node();
     }
 

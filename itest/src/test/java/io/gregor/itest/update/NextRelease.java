@@ -120,6 +120,22 @@ public record NextRelease(Path directory, String version) {
         return this;
     }
 
+    /** Gives it another engine and launcher. */
+    public NextRelease needingARestart() throws IOException {
+        return changing(List.of("engine", "launcher"));
+    }
+
+    /** Takes away a bundle that all others need. */
+    public NextRelease failingToStart() throws IOException {
+        Files.delete(jarOf("internal-api"));
+        return this;
+    }
+
+    /** Has it fail many Produce requests. */
+    public NextRelease doingWorse() throws IOException {
+        return activating("handlers-data", FailingProduceActivator.class, jar -> {});
+    }
+
     /** The activator finds the framework and the API whatever the bundle imports. */
     NextRelease activating(String bundle, Class<? extends BundleActivator> activator, Consumer<PluginJar> more)
             throws IOException {
@@ -144,7 +160,7 @@ public record NextRelease(Path directory, String version) {
     }
 
     Path jarOf(String bundle) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("bundles"))) {
+        try (Stream<Path> files = Files.walk(directory.resolve(bundle.equals("launcher") ? "lib" : "bundles"))) {
             return files.filter(file -> file.getFileName().toString().matches(bundle + "-[0-9].*\\.jar"))
                     .findFirst()
                     .orElseThrow();

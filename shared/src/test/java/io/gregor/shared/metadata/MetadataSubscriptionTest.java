@@ -167,6 +167,11 @@ class MetadataSubscriptionTest {
             }
 
             @Override
+            public void restart(String reason) {
+                stop(reason);
+            }
+
+            @Override
             public void stop(String reason) {
                 events.add("stopped");
             }

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Runs the commands of one {@code gregor shell}. Owned by the main thread. */
 record Session(NodeSocket node, PrintStream out, PrintStream err) {
     private static final int MISUSED = 2;
+    private static final int UNCONFIRMED = 3;
 
     /**
      * Runs a command, or without one those of the input. Returns the last status.
@@ -22,7 +24,8 @@ record Session(NodeSocket node, PrintStream out, PrintStream err) {
      */
     int run(List<String> arguments, boolean isTerminal) throws IOException {
         if (!arguments.isEmpty()) {
-            return execute(arguments, isTerminal ? watch -> WatchScreen.openAndShow(this, watch) : this::repeat);
+            int status = execute(arguments, isTerminal ? watch -> WatchScreen.openAndShow(this, watch) : this::repeat);
+            return status == UNCONFIRMED && isTerminal ? confirm(arguments) : status;
         }
         if (isTerminal) {
             return Prompt.converse(this);
@@ -35,6 +38,20 @@ record Session(NodeSocket node, PrintStream out, PrintStream err) {
             }
         }
         return status;
+    }
+
+    private int confirm(List<String> arguments) throws IOException {
+        err.print("go on? [y/N] ");
+        err.flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            return UNCONFIRMED;
+        }
+        return execute(
+                arguments.size() == 1
+                        ? List.of(arguments.get(0) + " --yes")
+                        : Stream.concat(arguments.stream(), Stream.of("--yes")).toList(),
+                this::repeat);
     }
 
     static boolean isExit(String line) {
@@ -55,7 +72,7 @@ record Session(NodeSocket node, PrintStream out, PrintStream err) {
             return MISUSED;
         }
         if (watch.isEmpty()) {
-            return node.send(arguments, out, err);
+            return new RestartFollower(node, out, err).send(arguments);
         }
         return watch.get().isJson() ? repeat(watch.get()) : watcher.show(watch.get());
     }

@@ -17,7 +17,7 @@ public interface ClusterHealth {
     /**
      * The state of a node. Its counts begin at 0 again after a restart, and may after an update.
      *
-     * @param isUpdating whether it is taking over a release
+     * @param isUpdating whether it is taking over a release, or leads an update or a restart of the cluster
      * @param produceRequests the Produce requests that it has completed
      * @param produceTimeNs the sum of their times, with the waits for replicas
      */

@@ -32,4 +32,7 @@ public interface NodeFaults {
 
     /** Stops the node cleanly, on another thread, with exit status 0. */
     void stop(String reason);
+
+    /** Like {@link #stop}, with exit status 75, on which a supervisor starts the node again. */
+    void restart(String reason);
 }

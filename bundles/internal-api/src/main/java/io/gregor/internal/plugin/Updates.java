@@ -40,8 +40,14 @@ public interface Updates {
      * @param who the user of the shell
      * @param watch how long new handlers must serve without faults; the previous ones stay ready meanwhile
      * @param errorPercent how many of the requests may fail in that time, 0 to 100; null for the default
+     * @param isByRestart whether the release is only stored for the next start, which tries it once
      */
-    record Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent) {
+    record Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent, boolean isByRestart) {
+        /** A live update. */
+        public Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent) {
+            this(who, watch, isDryRun, errorPercent, false);
+        }
+
         /** With the default limit of failures. */
         public Order(String who, Duration watch, boolean isDryRun) {
             this(who, watch, isDryRun, null);

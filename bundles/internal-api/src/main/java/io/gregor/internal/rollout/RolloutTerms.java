@@ -22,4 +22,9 @@ public record RolloutTerms(
         Set<Integer> skipped,
         boolean hasControllers,
         boolean allowsIdle,
-        boolean isDryRun) {}
+        boolean isDryRun) {
+    /** The same for a change that needs no evidence. */
+    public RolloutTerms allowingIdle() {
+        return new RolloutTerms(who, durationMs, errorPercent, latencyFactor, skipped, hasControllers, true, isDryRun);
+    }
+}

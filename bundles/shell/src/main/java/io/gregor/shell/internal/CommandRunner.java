@@ -2,6 +2,7 @@ package io.gregor.shell.internal;
 
 import io.gregor.shared.text.PrintableStream;
 import io.gregor.shell.internal.gogo.LineResults;
+import io.gregor.shell.internal.output.StatusException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,6 +103,9 @@ public final class CommandRunner implements CommandLine {
         } catch (InterruptedException late) {
             err.println("command took too long, or the node stops; change:list shows whether a change was made");
             return FAILED;
+        } catch (StatusException special) {
+            err.println(message(special));
+            return special.status();
         } catch (Exception failed) {
             err.println(message(failed));
             return failed instanceof UsageException ? MISUSED : FAILED;

@@ -13,6 +13,11 @@ public final class CallFaults {
                 && failed.kind() == PeerException.Kind.UNREACHABLE;
     }
 
+    public static boolean isRefused(Throwable fault) {
+        return Errors.maybeUnwrapException(fault) instanceof PeerException failed
+                && failed.kind() == PeerException.Kind.REFUSED;
+    }
+
     public static String reason(Throwable fault) {
         Throwable cause = Errors.maybeUnwrapException(fault);
         return Objects.toString(cause.getMessage(), cause.toString());

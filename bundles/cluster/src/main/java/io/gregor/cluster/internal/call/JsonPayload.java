@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Writes and reads the records that rollouts and updates send. The names of their components are the protocol: a node
@@ -27,6 +30,13 @@ public final class JsonPayload {
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
+    }
+
+    /** Replaces a file in one step that survives a power loss. */
+    public static void store(Path file, Object message) throws IOException {
+        Path part = Files.write(file.resolveSibling(file.getFileName() + ".part"), write(message));
+        Utils.flushFileIfExists(part);
+        Utils.atomicMoveWithFallback(part, file);
     }
 
     public static <T> T read(byte[] bytes, Class<T> type) {

@@ -41,13 +41,16 @@ public record Traffic(Map<String, ApiTraffic> apis) {
                         api.requests(),
                         count(api, error -> true),
                         count(api, Errors.NONE::equals),
-                        count(
-                                api,
-                                error -> !ROUTINE.contains(error)
-                                        && !(error.exception() instanceof InvalidMetadataException)),
+                        count(api, error -> !isRoutine(error)),
                         api.timeNs())));
         apis.remove(Short.toString(Peers.API_KEY));
         return new Traffic(apis);
+    }
+
+    /** Clients refresh their metadata after a storage error too, but no move causes one. */
+    private static boolean isRoutine(Errors error) {
+        return ROUTINE.contains(error)
+                || (error.exception() instanceof InvalidMetadataException && error != Errors.KAFKA_STORAGE_ERROR);
     }
 
     private static long count(DispatchView.ApiTotals api, Predicate<Errors> isCounted) {

@@ -127,6 +127,14 @@ public final class Watch {
         return all;
     }
 
+    /** How long measuring and watching this many nodes take if all pass at once. */
+    public static long usualMs(RolloutTerms terms, int nodes) {
+        long firstMs = terms.durationMs();
+        return nodes == 0
+                ? 0
+                : Math.min(BASELINE_MS, firstMs) + firstMs + (nodes - 1) * Math.min(LATER_NODE_MS, firstMs);
+    }
+
     public static String seconds(long ms) {
         return String.format(Locale.ROOT, "%.1fs", ms / 1e3).replace(".0s", "s");
     }

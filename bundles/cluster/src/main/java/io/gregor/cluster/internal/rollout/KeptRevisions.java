@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,10 +56,7 @@ public final class KeptRevisions {
         confirmed.retainAll(kept);
         confirmed.add(revision);
         try {
-            Path part = Files.write(
-                    file.resolveSibling(file.getFileName() + ".part"), JsonPayload.write(new Stored(clusterId, kept)));
-            Utils.flushFileIfExists(part);
-            Utils.atomicMoveWithFallback(part, file);
+            JsonPayload.store(file, new Stored(clusterId, kept));
         } catch (IOException fault) {
             LOGGER.error(
                     "the list of rollouts cannot be written: file={} reason={}; check the disk of the home",

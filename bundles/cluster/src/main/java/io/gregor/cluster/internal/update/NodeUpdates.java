@@ -7,6 +7,7 @@ import io.gregor.cluster.internal.rollout.NodeRollouts;
 import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.update.UpdateCall.Answer;
 import io.gregor.cluster.internal.update.UpdateCall.Last;
+import io.gregor.cluster.internal.update.UpdateOrder.Kind;
 import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.plugin.Plugins.Outcome;
@@ -14,12 +15,15 @@ import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.cluster.ClusterUpdateState;
 import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.RolloutTerms;
-import io.gregor.internal.rollout.Rollouts.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point for updates of the cluster on one node: for its shell, and for the calls of the leading node. Shared:
@@ -33,38 +37,96 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
     private final NodeServices services;
     private final NodeRollouts rollouts;
     private final ClusterUpdateState state;
+    private final NodeProcess process;
+    private final RestartFile file;
+    private volatile @Nullable UpdateProgress led;
+    private volatile boolean isStopped;
 
     /** Goes on with the state of the previous version of this bundle, if there was one. */
-    public NodeUpdates(RolloutHost host, NodeServices services, NodeRollouts rollouts, ClusterUpdateState state) {
+    public NodeUpdates(
+            RolloutHost host,
+            NodeServices services,
+            NodeRollouts rollouts,
+            ClusterUpdateState state,
+            NodeProcess process,
+            RestartFile file) {
         this.host = host;
         this.services = services;
         this.rollouts = rollouts;
         this.state = state;
+        this.process = process;
+        this.file = file;
+    }
+
+    /** Goes on with the restarts that this node led when it stopped. */
+    public void resume() {
+        if (file.exists()) {
+            var unused = lead(UpdateLeader::resume, line -> {});
+        }
+    }
+
+    /** Leaves the restarts to the next start. */
+    public void stop() {
+        isStopped = true;
+        Optional.ofNullable(led).ifPresent(progress -> progress.abort("the leading node stops"));
     }
 
     @Override
-    public CompletableFuture<Result> apply(Path distribution, RolloutTerms terms, Consumer<String> progress) {
-        return lead(distribution.toString(), terms, progress);
+    public CompletableFuture<Result> apply(
+            Path distribution, RolloutTerms terms, Restarts restarts, Consumer<String> progress) {
+        return lead(
+                leader -> leader.lead(new UpdateOrder(Kind.UPDATE, distribution.toString(), terms, restarts)),
+                progress);
     }
 
     @Override
-    public CompletableFuture<Result> undo(RolloutTerms terms, Consumer<String> progress) {
-        return lead("", terms, progress);
+    public CompletableFuture<Result> undo(RolloutTerms terms, Restarts restarts, Consumer<String> progress) {
+        return lead(leader -> leader.lead(new UpdateOrder(Kind.UNDO, "", terms, restarts)), progress);
     }
 
-    private CompletableFuture<Result> lead(String distribution, RolloutTerms terms, Consumer<String> progress) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    if (state.isLeading().getAndSet(true)) {
-                        return new Result(false, "this node leads another update; wait for it");
-                    }
-                    try {
-                        return new UpdateLeader(host, services, distribution, terms, progress).run();
-                    } finally {
-                        state.isLeading().set(false);
-                    }
-                },
-                work -> host.later(0, work));
+    @Override
+    public CompletableFuture<Result> restart(RolloutTerms terms, Restarts restarts, Consumer<String> progress) {
+        return lead(leader -> leader.lead(new UpdateOrder(Kind.RESTART, "", terms, restarts)), progress);
+    }
+
+    @Override
+    public CompletableFuture<Result> follow(Consumer<String> lines) {
+        UpdateProgress progress = led;
+        return progress == null
+                ? refusal(
+                        "this node leads no update; update:show --cluster shows which does, and change:list the past ones")
+                : progress.follow(lines);
+    }
+
+    @Override
+    public void abort() {
+        Optional.ofNullable(led).ifPresent(progress -> progress.abort("ended by update:abort"));
+    }
+
+    @Override
+    public boolean isLeading() {
+        return state.isLeading().get();
+    }
+
+    private CompletableFuture<Result> lead(Function<UpdateLeader, Result> work, Consumer<String> lines) {
+        if (state.isLeading().getAndSet(true)) {
+            return refusal("this node leads another update; wait for it, as update:follow does");
+        }
+        UpdateProgress progress = new UpdateProgress(host);
+        led = progress;
+        CompletableFuture<Result> followed = progress.follow(lines);
+        UpdateLeader leader = new UpdateLeader(new UpdateCalls(host, services), progress, file, () -> isStopped);
+        var unused = CompletableFuture.supplyAsync(() -> work.apply(leader), task -> host.later(0, task))
+                .exceptionally(fault -> UpdatePlan.incomplete(CallFaults.reason(fault)))
+                .thenAccept(result -> {
+                    state.isLeading().set(result.end() == End.RESTARTING && !isStopped);
+                    progress.result.complete(result);
+                });
+        return followed;
+    }
+
+    private static CompletableFuture<Result> refusal(String text) {
+        return CompletableFuture.completedFuture(new Result(End.FAILED, text));
     }
 
     @Override
@@ -86,7 +148,8 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
 
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
-        UpdateCall.Step step = JsonPayload.read(payload, UpdateCall.class).begin();
+        UpdateCall call = JsonPayload.read(payload, UpdateCall.class);
+        UpdateCall.Step step = call.begin();
         Last last = step == null ? last() : begin(step);
         // Read after the outcome, so that the versions are not older than it.
         Updates updates = services.find(Updates.class);
@@ -98,7 +161,8 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
                 state.isLeading().get(),
                 updates.progress(),
                 last,
-                Traffic.of(host.totals()))));
+                Traffic.of(host.totals()),
+                Objects.requireNonNullElse(call.restart(), RestartCall.STATE).answer(process))));
     }
 
     private synchronized Last begin(UpdateCall.Step step) {
@@ -114,8 +178,8 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
         if (step.dryRun() && rollouts.isInProgress()) {
             return Last.refused(step.id(), "a rollout is in progress; wait for it, or end it with rollout:abort");
         }
-        Updates.Order order =
-                new Updates.Order(step.who(), Duration.ofMillis(step.watchMs()), step.dryRun(), step.errorPercent());
+        Updates.Order order = new Updates.Order(
+                step.who(), Duration.ofMillis(step.watchMs()), step.dryRun(), step.errorPercent(), step.byRestart());
         Updates.Run run = step.distribution().isEmpty()
                 ? updates.undo(order)
                 : updates.apply(Path.of(step.distribution()), order);

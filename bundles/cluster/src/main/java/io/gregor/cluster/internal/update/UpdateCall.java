@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Asks a node where it stands with updates, and may begin one. It never waits for the update, which can replace the
  * bundles that carry the call. Immutable.
  */
-record UpdateCall(@Nullable Step begin) {
-    static final UpdateCall STATUS = new UpdateCall(null);
+record UpdateCall(@Nullable Step begin, @Nullable RestartCall restart) {
+    static final UpdateCall STATUS = new UpdateCall(null, null);
 
     /**
      * An update, an undo or a dry run of one node. Immutable.
@@ -20,6 +20,7 @@ record UpdateCall(@Nullable Step begin) {
      * @param from the version that the node must run
      * @param watchMs how long the node watches its new handlers
      * @param errorPercent how many of their requests may fail; null from a leading node that runs 0.1
+     * @param byRestart whether the node only stores the release for its next start
      */
     record Step(
             String id,
@@ -28,7 +29,8 @@ record UpdateCall(@Nullable Step begin) {
             String who,
             long watchMs,
             boolean dryRun,
-            @Nullable Double errorPercent) {}
+            @Nullable Double errorPercent,
+            boolean byRestart) {}
 
     /**
      * Immutable.
@@ -36,8 +38,16 @@ record UpdateCall(@Nullable Step begin) {
      * @param previous empty if there is no update to undo
      * @param leading whether the node leads an update
      * @param progress that of any update, also of one that no leading node has begun
+     * @param process null from a node that runs 0.1
      */
-    record Answer(String running, String previous, boolean leading, String progress, Last last, Traffic traffic) {}
+    record Answer(
+            String running,
+            String previous,
+            boolean leading,
+            String progress,
+            Last last,
+            Traffic traffic,
+            RestartCall.@Nullable State process) {}
 
     /**
      * The node's last step; its {@code id} is empty if there was none since the start. Immutable.

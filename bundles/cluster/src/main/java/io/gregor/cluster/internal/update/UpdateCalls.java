@@ -6,6 +6,7 @@ import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.update.UpdateCall.Answer;
 import io.gregor.internal.cluster.Peers;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,16 +27,32 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
                 .thenApply(bytes -> JsonPayload.read(bytes, Answer.class));
     }
 
+    RestartCall.State send(int node, RestartCall call) {
+        return Objects.requireNonNull(
+                send(node, new UpdateCall(null, call)).join().process());
+    }
+
     Answer ask(int node, UpdateCall call) {
         return patiently(() -> send(node, call).join());
     }
 
     /** Has the node take a step, and returns its answer once that is over. */
     Answer take(int node, UpdateCall.Step step, Consumer<String> progress) {
-        Answer answer = settle(node, ask(node, new UpdateCall(step)), progress);
+        Answer answer = settle(node, ask(node, new UpdateCall(step, null)), progress);
         if (!answer.last().id().equals(step.id())) {
             throw lost(node);
         }
+        return answer;
+    }
+
+    /** Like {@link #take}, and throws if the node refuses. */
+    Answer require(int node, UpdateCall.Step step, UpdateProgress progress) {
+        Answer answer = take(node, step, line -> progress.say(node, line));
+        if (!answer.last().done()) {
+            throw new IllegalArgumentException(
+                    "node " + node + ": " + answer.last().text());
+        }
+        progress.say(node, answer.last().text());
         return answer;
     }
 

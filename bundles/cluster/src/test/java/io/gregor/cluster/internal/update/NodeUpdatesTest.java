@@ -1,15 +1,14 @@
 package io.gregor.cluster.internal.update;
 
 import static io.gregor.cluster.internal.rollout.SimulatedCluster.terms;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.cluster.internal.rollout.SimulatedCluster;
 import io.gregor.cluster.internal.rollout.SimulatedCluster.Load;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.cluster.ClusterUpdateState;
+import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
 import io.gregor.internal.rollout.RolloutTerms;
 import java.nio.file.Path;
@@ -19,107 +18,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NodeUpdatesTest {
-    private static final String OLD = "0.1.0";
-    private static final String NEW = "0.1.1";
-    private static final Path RELEASE = Path.of("/opt/gregor");
+    private static final String OLD = Machine.OLD;
+    private static final String NEW = Machine.NEW;
+    private static final Path RELEASE = Machine.RELEASE;
 
     private final SimulatedCluster cluster = new SimulatedCluster();
     private final Map<Integer, Machine> machines = new TreeMap<>();
     private final List<String> changes = new ArrayList<>();
 
-    /** Each update takes three seconds without services or calls, and the counters start again. */
-    private final class Machine implements Updates, NodeServices {
-        final SimulatedCluster.Node node;
-        ClusterUpdateState state = new ClusterUpdateState();
-        String running = OLD;
-        String offered = NEW;
-        boolean isBroken;
-        boolean isReplacing;
-        final List<Order> orders = new ArrayList<>();
-        UnaryOperator<String> dryRunText = version -> "dry run: it is newer than 0.0.1";
-
-        Machine(SimulatedCluster.Node node) {
-            this.node = node;
-            node.updates = this::bundle;
-        }
-
-        NodeUpdates bundle() {
-            return new NodeUpdates(node, this, node.rollouts, state);
-        }
-
-        /** Neither reads nor writes the fields that 0.1 does not have. */
-        void speakAsRelease01() {
-            dryRunText = version -> "dry run: " + version + " can be taken over, nothing was changed";
-            node.updates =
-                    () -> (operation, caller, call) -> bundle().run(operation, caller, without("errorPercent", call))
-                            .thenApply(answer -> without("version", answer));
-        }
-
-        @Override
-        public <T> T find(Class<T> type) {
-            if (isReplacing) {
-                throw new IllegalStateException("no service");
-            }
-            return type.cast(type.isInstance(this) ? this : node);
-        }
-
-        @Override
-        public Updates.Status status() {
-            Release installed = new Release(OLD, RELEASE);
-            return new Updates.Status(new Release(running, RELEASE), installed, running.equals(OLD) ? null : installed);
-        }
-
-        @Override
-        public String progress() {
-            return "";
-        }
-
-        @Override
-        public Run apply(Path distribution, Order order) {
-            return run(offered, order);
-        }
-
-        @Override
-        public Run undo(Order order) {
-            return run(OLD, order);
-        }
-
-        private Run run(String version, Order order) {
-            orders.add(order);
-            CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-            if (version.equals(running)) {
-                outcome.complete(new Outcome(false, "the node stays with " + running));
-            } else if (order.isDryRun()) {
-                outcome.complete(new Outcome(true, dryRunText.apply(version)));
-            } else {
-                isReplacing = true;
-                cluster.after(3_000, () -> {
-                    isReplacing = false;
-                    node.resetCounters();
-                    if (!isBroken) {
-                        running = version;
-                        changes.add(node.id + "=" + version);
-                    }
-                    outcome.complete(new Outcome(!isBroken, isBroken ? "it does not resolve" : "it runs " + version));
-                });
-            }
-            return new Run(
-                    CompletableFuture.completedFuture(version),
-                    CompletableFuture.completedFuture(List.of(new Change("io.gregor.shell", Way.SHORT_WAIT, ""))),
-                    outcome);
-        }
-    }
-
     @BeforeEach
-    void install() {
-        cluster.nodes.forEach((id, node) -> machines.put(id, new Machine(node)));
+    void install(@TempDir Path homes) {
+        cluster.nodes.forEach((id, node) -> machines.put(id, new Machine(cluster, node, changes, homes)));
     }
 
     @Test
@@ -207,7 +122,7 @@ class NodeUpdatesTest {
 
         assertThat(machine(1)
                         .bundle()
-                        .undo(terms(Set.of(), false, false), cluster.progress::add)
+                        .undo(terms(Set.of(), false, false), ClusterUpdates.Restarts.REFUSED, cluster.progress::add)
                         .join()
                         .text())
                 .isEqualTo("undone: 0.1.0 nodes=1,3");
@@ -239,12 +154,6 @@ class NodeUpdatesTest {
         assertThat(machine(2).orders).extracting(Updates.Order::errorPercent).containsExactly(null, null);
     }
 
-    private static byte[] without(String field, byte[] json) {
-        return new String(json, UTF_8)
-                .replaceAll(",\"" + field + "\":[^,}]*", "")
-                .getBytes(UTF_8);
-    }
-
     private static RolloutTerms withMaxErrors(double percent) {
         return new RolloutTerms("alice", 10_000, percent, 2, Set.of(), true, false, false);
     }
@@ -256,7 +165,7 @@ class NodeUpdatesTest {
     private String update(RolloutTerms terms) {
         return machine(1)
                 .bundle()
-                .apply(RELEASE, terms, cluster.progress::add)
+                .apply(RELEASE, terms, ClusterUpdates.Restarts.REFUSED, cluster.progress::add)
                 .join()
                 .text();
     }

@@ -88,5 +88,10 @@ public record NodeState(
         public void stop(String reason) {
             now().stop(reason);
         }
+
+        @Override
+        public void restart(String reason) {
+            now().restart(reason);
+        }
     }
 }

@@ -22,6 +22,8 @@ final class NodeShutdown implements NodeFaults {
     /** A logger of its own, so that a console that already shows standard error need not show the message twice. */
     private static final Logger REFUSALS = LoggerFactory.getLogger("io.gregor.node.internal.StartRefused");
 
+    private static final int RESTART_STATUS = 75;
+
     private final ObjIntConsumer<String> exit;
     private final NodeState.Faults state;
     private final Predicate<String> refusesUpdate;
@@ -105,12 +107,18 @@ final class NodeShutdown implements NodeFaults {
         end(reason, 0);
     }
 
+    @Override
+    public void restart(String reason) {
+        LOGGER.info("stopping for a restart: reason={}", reason);
+        end(reason, RESTART_STATUS);
+    }
+
     /** Ends the node with an exit status, unless it is ending. */
     void end(String reason, int status) {
         if (state.isEnding().compareAndSet(false, true)) {
             exit.accept(secrets.hiddenIn(reason), status);
         }
-        if (status != 0) {
+        if (status != 0 && status != RESTART_STATUS) {
             state.ended().complete(null);
         }
     }

@@ -23,12 +23,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The folder {@code updates/} of the home: a copy of each release that was taken over, and the file {@code applied}
- * with their names, oldest first. {@code bin/gregor start} runs the last one if it is newer than itself. Owned by the
+ * with their names, oldest first. {@code bin/gregor start} runs the last one if it is newer than itself. For a
+ * restart, the list is written as {@code next}; the script renames it {@code trying}, and the ready node {@code applied}.
+ * Owned by the
  * deployer thread; any thread reads the {@link #status}.
  */
 final class UpdateStore {
     private static final Logger LOGGER = LoggerFactory.getLogger(UpdateStore.class);
     private static final String APPLIED = "applied";
+    private static final String NEXT = "next";
+    private static final String TRYING = "trying";
+
+    /** The installation that started this node, and the version of a package that must not replace it yet. */
+    private static final String BASE = "base";
+
     private static final int MOST_KEPT = 3;
 
     /** A crash must not leave a list that names a deleted copy. */
@@ -74,7 +82,7 @@ final class UpdateStore {
 
     private List<Distribution> readApplied(Distribution installed) throws IOException {
         List<Distribution> found = new ArrayList<>();
-        for (String name : Files.readAllLines(directory.resolve(APPLIED))) {
+        for (String name : names(isTrying() ? TRYING : APPLIED)) {
             try {
                 found.add(Distribution.in(directory.resolve(name)));
             } catch (RefusedChangeException gone) {
@@ -115,6 +123,39 @@ final class UpdateStore {
 
     /** Makes a fetched release, or the previous one, the running one. Returns when the next start would find that. */
     void commit(Distribution next) throws IOException {
+        Files.deleteIfExists(directory.resolve(NEXT));
+        know(all().get(0), list(APPLIED, next));
+        syncRenames();
+    }
+
+    /** Has the next start try a fetched release, or the previous one. */
+    void stage(Distribution next) throws IOException {
+        Distribution newer = next.isNewerThan(running()) ? next : running();
+        write(BASE, List.of(all().get(0).directory().toString(), newer.version().toString()));
+        list(NEXT, next);
+        syncRenames();
+    }
+
+    /** Whether another start would fall back on the release before this one. */
+    boolean isTrying() {
+        return Files.exists(directory.resolve(TRYING));
+    }
+
+    /** Makes the tried release that of later starts. Returns false if that cannot be stored. */
+    boolean confirm() {
+        try {
+            Files.move(directory.resolve(TRYING), directory.resolve(APPLIED), StandardCopyOption.ATOMIC_MOVE);
+            syncRenames();
+            return true;
+        } catch (IOException fault) {
+            LOGGER.warn(
+                    "the update cannot be kept: directory={} reason={}; check the disk", directory, fault.toString());
+            return false;
+        }
+    }
+
+    /** Writes and returns the updates that lead to this release. */
+    private List<Distribution> list(String file, Distribution next) throws IOException {
         List<Distribution> all = new ArrayList<>(applied());
         if (next.isNewerThan(running())) {
             sync(next);
@@ -123,14 +164,25 @@ final class UpdateStore {
             all.remove(all.size() - 1);
         }
         List<Distribution> kept = List.copyOf(all.subList(Math.max(0, all.size() - MOST_KEPT), all.size()));
-        Path written = Files.write(
-                directory.resolve(APPLIED + ".tmp"),
+        write(
+                file,
                 kept.stream()
                         .map(one -> String.valueOf(one.directory().getFileName()))
                         .toList());
+        return kept;
+    }
+
+    private void write(String file, List<String> lines) throws IOException {
+        Path written = Files.write(directory.resolve(APPLIED + ".tmp"), lines);
         sync(written);
-        Files.move(written, directory.resolve(APPLIED), StandardCopyOption.ATOMIC_MOVE);
-        know(all().get(0), kept);
+        Files.move(written, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private List<String> names(String file) throws IOException {
+        return Files.exists(directory.resolve(file)) ? Files.readAllLines(directory.resolve(file)) : List.of();
+    }
+
+    private void syncRenames() {
         try {
             sync(directory);
         } catch (IOException fault) {
@@ -155,7 +207,7 @@ final class UpdateStore {
 
     /** Deletes what neither this process, nor {@code update:undo}, nor the next start needs. */
     void tidy() {
-        if (!Files.isDirectory(directory)) {
+        if (!Files.isDirectory(directory) || isTrying()) {
             return;
         }
         try (Stream<Path> entries = Files.list(directory)) {
@@ -177,6 +229,7 @@ final class UpdateStore {
                 || String.valueOf(entry.getFileName()).matches("(\\d+\\.\\d+\\.\\d+-)?\\d+");
         return !isOwn
                 || Files.isSameFile(entry, ofProcess)
+                || names(NEXT).contains(String.valueOf(entry.getFileName()))
                 || applied().stream().anyMatch(one -> one.directory().equals(entry));
     }
 

@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.zip.ZipException;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
@@ -30,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class Updater implements Updates {
     private static final Logger LOGGER = LoggerFactory.getLogger(Updater.class);
     private static final String SUBJECT = "release";
+    private static final long READY_POLL_MS = 250;
 
     private final Bundle framework;
     private final Deployment deployment;
@@ -72,7 +75,17 @@ public final class Updater implements Updates {
                 Path.of(installed == null ? distribution : installed),
                 releases.known());
         bundles = new BundleUpdate(handover, deployment, progress::set);
-        deployer.submit(store::tidy, () -> {});
+        deployer.submit(this::settle, () -> {});
+    }
+
+    /** Keeps the release that this start tries, once the node is ready. */
+    private void settle() {
+        if (store.isTrying() && !(isNodeReady.getAsBoolean() && store.confirm())) {
+            CompletableFuture.delayedExecutor(READY_POLL_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> deployer.submit(this::settle, () -> {}));
+        } else {
+            store.tidy();
+        }
     }
 
     @Override
@@ -151,12 +164,17 @@ public final class Updater implements Updates {
         UpdatePlan plan = UpdatePlan.between(running, next);
         run.version().complete(next.version().toString());
         run.changes().complete(plan.changes());
-        requirePossible(plan, next.isNewerThan(running));
+        requirePossible(plan, order);
         if (next.isNewerThan(running)) {
             checkSignatures(plan);
         }
         if (order.isDryRun()) {
             return new Outcome(true, "dry run: " + next.version() + " can be taken over, nothing was changed");
+        }
+        if (order.isByRestart()) {
+            store.stage(next);
+            note(order, running, next, Journal.State.OTHER, "stored for the restart");
+            return new Outcome(true, "the next start tries " + next.version());
         }
         bundles.run(plan, order, () -> store.commit(next));
         String counts = "bundles=" + plan.changes().size() + " tookMs="
@@ -167,17 +185,18 @@ public final class Updater implements Updates {
                 true, "the node runs " + next.version() + " instead of " + running.version() + ": " + counts);
     }
 
-    private void requirePossible(UpdatePlan plan, boolean isNewer) throws RefusedChangeException {
+    private void requirePossible(UpdatePlan plan, Order order) throws RefusedChangeException {
         List<String> fixed = plan.parts(Way.RESTART);
-        if (!fixed.isEmpty()) {
+        if (!fixed.isEmpty() && !order.isByRestart()) {
             throw new RefusedChangeException(
                     "a restart is needed for part=" + fixed.get(0)
                             + (fixed.size() > 1 ? " and " + (fixed.size() - 1) + " more" : ""),
-                    isNewer
-                            ? "install the release, run gregor drain, and start the node again"
-                            : "run gregor drain, delete updates/ in the home, and start the node again");
+                    "add --cluster --restart, and the nodes restart one after the other");
         }
-        if (framework.getState() != Bundle.ACTIVE || !deployment.isStarted() || !isNodeReady.getAsBoolean()) {
+        if (framework.getState() != Bundle.ACTIVE
+                || !deployment.isStarted()
+                || !isNodeReady.getAsBoolean()
+                || store.isTrying()) {
             throw new RefusedChangeException("the node is starting or stopping", "wait with gregor status --wait");
         }
         if (!trials.shown().isEmpty()) {
@@ -191,7 +210,13 @@ public final class Updater implements Updates {
     private void checkSignatures(UpdatePlan plan) throws RefusedChangeException, IOException {
         for (Change change : plan.changes()) {
             try {
-                deployment.parts().intake().check(plan.file(change));
+                if (plan.files().containsKey(change.part())) {
+                    deployment.parts().intake().check(plan.file(change));
+                }
+            } catch (ZipException script) {
+                throw new RefusedChangeException(
+                        "this node requires signatures, and part=" + change.part() + " cannot have one",
+                        "install the release, and run cluster:restart");
             } catch (RefusedChangeException why) {
                 throw BundleUpdate.naming(change.part(), why);
             }

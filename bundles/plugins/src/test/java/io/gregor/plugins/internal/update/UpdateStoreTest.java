@@ -105,6 +105,38 @@ class UpdateStoreTest {
                 .hasMessageContaining("cannot be unpacked");
     }
 
+    @Test
+    void stagedReleaseIsKeptOnlyWhenItsStartConfirmsIt() throws Exception {
+        apply("1.0.1");
+        Distribution next = store.fetch(SmallRelease.in(folder, "2.0.0").directory());
+        store.stage(next);
+        store.tidy();
+        assertThat(store.status().running().version()).isEqualTo("1.0.1");
+
+        startTrying(next.directory());
+        assertThat(updates.resolve("applied")).hasContent("1.0.1-1");
+        assertThat(store.confirm()).isTrue();
+        assertThat(updates.resolve("applied")).hasContent("1.0.1-1\n2.0.0-1");
+        assertThat(undoAll()).containsExactly("1.0.1", "1.0.0");
+    }
+
+    @Test
+    void undoByARestartKeepsTheNewerReleaseUntilTheOlderHasStarted() throws Exception {
+        apply("2.0.0");
+        store.stage(store.previous().orElseThrow());
+        startTrying(installed);
+        assertThat(updates.toFile().list()).contains("applied", "2.0.0-1");
+        assertThat(store.confirm()).isTrue();
+        store.tidy();
+        assertThat(updates.toFile().list()).containsExactly("base");
+    }
+
+    private void startTrying(Path release) throws Exception {
+        Files.move(updates.resolve("next"), updates.resolve("trying"));
+        store = new UpdateStore(updates, release, installed, new AtomicReference<>(List.of()));
+        store.tidy();
+    }
+
     private void apply(String... versions) throws Exception {
         for (String version : versions) {
             store.commit(store.fetch(SmallRelease.in(folder, version).directory()));

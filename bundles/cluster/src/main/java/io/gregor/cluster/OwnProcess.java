@@ -1,0 +1,159 @@
+package io.gregor.cluster;
+
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.update.ControllerCalls;
+import io.gregor.cluster.internal.update.NodeProcess;
+import io.gregor.cluster.internal.update.StopCosts;
+import io.gregor.internal.broker.ControlledShutdown;
+import io.gregor.internal.change.ConfigReload;
+import io.gregor.internal.metadata.ControllerChannels;
+import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.NodeFaults;
+import io.gregor.internal.node.Readiness;
+import io.gregor.internal.node.Role;
+import io.gregor.internal.replication.PartitionStatus;
+import io.gregor.internal.replication.ReplicationView;
+import io.gregor.internal.rollout.StopCheck;
+import io.gregor.internal.transport.ListenersDrain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.apache.kafka.metadata.Replicas;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Checks, drains and ends this node for a restart. Shared: any thread; the drain is owned by {@code gregor-restart}. */
+@Component(service = {NodeProcess.class, StopCheck.class})
+public final class OwnProcess implements NodeProcess {
+
+    private final NodeConfig config;
+    private final Readiness readiness;
+    private final NodeFaults faults;
+    private final KRaftMetadataCache metadata;
+    private final ControllerCalls controller;
+    private final String id;
+    private final AtomicBoolean isRestarting = new AtomicBoolean();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ConfigReload file;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ReplicationView replication;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ControlledShutdown shutdown;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ListenersDrain listeners;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public OwnProcess(
+            BundleContext context,
+            @Reference NodeConfig config,
+            @Reference Readiness readiness,
+            @Reference NodeFaults faults,
+            @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
+            @Reference ControllerChannels channels) {
+        this.config = config;
+        this.readiness = readiness;
+        this.faults = faults;
+        this.metadata = metadata;
+        controller = new ControllerCalls(channels);
+        id = String.valueOf(context.getProperty(Constants.FRAMEWORK_UUID));
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String unready() {
+        Readiness.State state = readiness.state();
+        return state.isReady() ? "" : state.text();
+    }
+
+    @Override
+    public List<String> doubts() {
+        List<String> doubts = new ArrayList<>();
+        if (!Boolean.parseBoolean(System.getenv("GREGOR_SUPERVISED"))) {
+            doubts.add("it has no supervisor, so you must start it when it has ended");
+        }
+        Optional.ofNullable(file)
+                .map(known -> known.reload("", true).join().outcome().error())
+                .filter(ApiError::isFailure)
+                .ifPresent(error ->
+                        doubts.add("a reload refuses its file, so run gregor check: " + error.messageWithFallback()));
+        return doubts;
+    }
+
+    /** The calls to the controller take turns, because their channels have the same metrics. */
+    @Override
+    public synchronized Cost cost() {
+        StopCosts costs = new StopCosts(config.nodeId());
+        try {
+            if (config.roles().contains(Role.CONTROLLER)) {
+                costs.quorum(controller.voters(), metadata::isBrokerShuttingDown);
+            }
+            return costs.partitions(partitions()).total();
+        } catch (IllegalStateException unknown) {
+            return costs.unknown(CallFaults.reason(unknown)).total();
+        }
+    }
+
+    private List<PartitionStatus> partitions() {
+        ReplicationView view = replication;
+        if (view == null && config.roles().contains(Role.BROKER)) {
+            throw new IllegalStateException("the broker starts or stops");
+        }
+        return view == null ? List.of() : view.partitions().rows();
+    }
+
+    @Override
+    public synchronized String takeLeaders() {
+        int own = config.nodeId();
+        try {
+            List<TopicPartition> due = partitions().stream()
+                    .filter(one -> one.registration().preferredReplica() == own
+                            && one.registration().leader != own
+                            && Replicas.contains(one.registration().isr, own))
+                    .map(PartitionStatus::partition)
+                    .toList();
+            if (!due.isEmpty()) {
+                controller.electPreferred(due);
+            }
+            return "";
+        } catch (IllegalStateException failed) {
+            return CallFaults.reason(failed);
+        }
+    }
+
+    @Override
+    public void restart(String who) {
+        if (!isRestarting.getAndSet(true)) {
+            readiness.withdraw(who);
+            EngineThread.daemon("gregor-restart", () -> drainAndEnd(who)).start();
+        }
+    }
+
+    private void drainAndEnd(String who) {
+        try {
+            Optional.ofNullable(shutdown).ifPresent(ControlledShutdown::run);
+            Optional.ofNullable(listeners).ifPresent(open -> open.drain().join());
+        } finally {
+            faults.restart("user=" + who + " restarts the cluster");
+        }
+    }
+}

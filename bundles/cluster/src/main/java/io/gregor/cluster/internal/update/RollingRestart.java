@@ -1,0 +1,244 @@
+package io.gregor.cluster.internal.update;
+
+import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.judge.Watch;
+import io.gregor.cluster.internal.update.RestartCall.Action;
+import io.gregor.cluster.internal.update.RestartCall.State;
+import io.gregor.cluster.internal.update.RestartFile.Position;
+import io.gregor.cluster.internal.update.UpdateOrder.Kind;
+import io.gregor.internal.rollout.ClusterUpdates.End;
+import io.gregor.internal.rollout.ClusterUpdates.Result;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Carries out a plan by restarts, one node at a time. Owned by the leading thread.
+ *
+ * <pre>
+ *  all others are ready ──▶ release stored ──▶ can be spared ──▶ ended ──▶ in sync ──▶ leads again ──▶ compared
+ * </pre>
+ *
+ * <p>This node is last and is not compared, because its restart loses the measurements. The {@link RestartFile} has the
+ * rest. Going back takes the same steps with the previous release.
+ */
+final class RollingRestart {
+    /** For clients to come back and for the compiler, before a node is compared. */
+    static final long WARM_UP_MS = 10_000;
+
+    /** Nobody expects restarts from a node that was away for longer. */
+    private static final long RESUME_LIMIT_MS = 3_600_000;
+
+    private final UpdateCalls calls;
+    private final UpdatePlan plan;
+    private final UpdateProgress progress;
+    private final RestartFile file;
+    private final NodeReadings readings;
+    private final Watch watch;
+    private Position position;
+    private boolean isMeasured;
+
+    RollingRestart(UpdateCalls calls, Position position, UpdateProgress progress, RestartFile file) {
+        this.calls = calls;
+        this.position = position;
+        this.progress = progress;
+        this.file = file;
+        plan = position.plan();
+        readings = new NodeReadings(calls, plan.members(), progress);
+        watch = new Watch(
+                readings, plan.members(), plan.order().terms(), calls.host().time());
+    }
+
+    Result run() {
+        if (nowMs() - position.writtenMs() > RESUME_LIMIT_MS) {
+            return UpdatePlan.incomplete("the leading node was away for more than an hour");
+        }
+        while (!position.turns().isEmpty()) {
+            try {
+                if (!takeTurn()) {
+                    return new Result(End.RESTARTING, "");
+                }
+            } catch (CancellationException aborted) {
+                return UpdatePlan.incomplete(CallFaults.reason(aborted));
+            } catch (RuntimeException fault) {
+                if (isGoingBack() || !plan.canGoBack()) {
+                    return UpdatePlan.incomplete((isGoingBack() ? position.failure() + "; not taken back: " : "")
+                            + CallFaults.reason(fault));
+                }
+                turnBack(CallFaults.reason(fault));
+            }
+        }
+        return isGoingBack() ? UpdatePlan.rolledBack(position.failure()) : plan.done();
+    }
+
+    /** The node whose turn it was comes first, since it may be the one that harms. */
+    private void turnBack(String reason) {
+        progress.checkAbort();
+        progress.say("going back: " + reason);
+        List<Integer> back = new ArrayList<>(plan.needed());
+        back.removeAll(position.turns());
+        back.add(0, position.turns().get(0));
+        store(back, "", reason);
+    }
+
+    /** Returns false if this node's process ends. */
+    private boolean takeTurn() {
+        if (position.process().isEmpty()
+                && !isMeasured
+                && isCompared(position.turns().get(0))) {
+            measure();
+        }
+        int node = position.turns().get(0);
+        if (!position.process().isEmpty() || prepare(node)) {
+            if (end(node) && node == plan.members().leader()) {
+                return false;
+            }
+            awaitReturn(node);
+            compare(node);
+        }
+        store(position.turns().stream().skip(1).toList(), "", position.failure());
+        return true;
+    }
+
+    private boolean isCompared(int node) {
+        return node != plan.members().leader() && !isGoingBack() && plan.order().kind() != Kind.UNDO;
+    }
+
+    /** Each node first gets the leaders that it will have after its restart, or its traffic would differ for that reason. */
+    private void measure() {
+        progress.awaitNo(() -> unready(plan.members().ids().stream()));
+        plan.members().ids().forEach(this::giveLeaders);
+        progress.say("measuring all nodes before the change");
+        List<Integer> turns = plan.members().trialOrder(watch.measure()).stream()
+                .filter(position.turns()::contains)
+                .sorted(Comparator.comparing(node -> node == plan.members().leader()))
+                .toList();
+        store(turns, "", "");
+        isMeasured = true;
+    }
+
+    /** Returns false if the node has the wanted release already. */
+    private boolean prepare(int node) {
+        progress.awaitNo(() -> obstacle(node, Action.STATE, state -> ""));
+        String running = running(node);
+        if (running.equals(wanted(node))) {
+            return false;
+        }
+        progress.awaitNo(
+                () -> unready(plan.members().ids().stream().filter(other -> other != node && !isSuspect(other))));
+        progress.awaitNo(() -> obstacle(node, Action.OBSTACLES, RollingRestart::needed));
+        String process = ask(node, Action.STATE).process();
+        if (plan.order().kind() != Kind.RESTART) {
+            calls.require(
+                    node,
+                    plan.order().step(isGoingBack() ? "" : plan.order().distribution(), running, false, true),
+                    progress);
+        }
+        store(position.turns(), process, position.failure());
+        return true;
+    }
+
+    /** A node that still has the bad release may never be ready. */
+    private boolean isSuspect(int node) {
+        return isGoingBack() && position.turns().contains(node);
+    }
+
+    /** Returns false if the process has ended before. */
+    private boolean end(int node) {
+        AtomicBoolean isSame = new AtomicBoolean();
+        progress.awaitNo(() -> obstacle(node, Action.RESTART, state -> {
+            isSame.set(state.process().equals(position.process()));
+            return isSame.get() ? needed(state) : "";
+        }));
+        return isSame.get();
+    }
+
+    private static String needed(State state) {
+        return state.notes().isEmpty() ? "" : "cannot be spared: " + String.join("; ", state.notes());
+    }
+
+    private void awaitReturn(int node) {
+        progress.awaitNo(() -> obstacle(
+                node, Action.STATE, state -> state.process().equals(position.process()) ? "drains" : phase(state)));
+        String running = running(node);
+        giveLeaders(node);
+        if (!wanted(node).isEmpty() && !running.equals(wanted(node))) {
+            throw new IllegalArgumentException("node " + node + ": version=" + wanted(node) + " has not started, and "
+                    + running + " runs again; its output has the cause");
+        }
+        progress.say(node, "restarted with " + running + ", and in sync");
+    }
+
+    private void compare(int node) {
+        if (isMeasured && isCompared(node)) {
+            calls.pause(Math.min(WARM_UP_MS, plan.order().terms().durationMs()));
+            // A node without the release may have been down while this one waited.
+            position.turns().forEach(readings::forget);
+            watch.skip();
+            watch.observe(node);
+        }
+    }
+
+    private void giveLeaders(int node) {
+        ask(node, Action.TAKE_LEADERS)
+                .notes()
+                .forEach(why -> progress.say(node, "it has not got its leaders back: " + why));
+    }
+
+    private String unready(Stream<Integer> nodes) {
+        return nodes.map(node -> obstacle(node, Action.STATE, RollingRestart::phase))
+                .filter(why -> !why.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String phase(State state) {
+        return state.unready().isEmpty() ? "" : "is " + state.unready();
+    }
+
+    private String obstacle(int node, Action action, Function<State, String> reason) {
+        try {
+            String why = reason.apply(calls.send(node, call(action)));
+            return why.isEmpty() ? "" : "node " + node + " " + why;
+        } catch (RuntimeException silent) {
+            return "node " + node
+                    + (CallFaults.isRefused(silent)
+                            ? " refuses: " + CallFaults.reason(silent)
+                            : " does not answer yet");
+        }
+    }
+
+    private State ask(int node, Action action) {
+        return calls.patiently(() -> calls.send(node, call(action)));
+    }
+
+    private RestartCall call(Action action) {
+        return new RestartCall(action, position.process(), plan.order().terms().who());
+    }
+
+    private String running(int node) {
+        return calls.ask(node, UpdateCall.STATUS).running();
+    }
+
+    private String wanted(int node) {
+        return isGoingBack() ? plan.versionBefore(node) : plan.target();
+    }
+
+    private boolean isGoingBack() {
+        return !position.failure().isEmpty();
+    }
+
+    private void store(List<Integer> turns, String process, String failure) {
+        Position next = new Position(plan, turns, process, failure, nowMs());
+        file.write(next);
+        position = next;
+    }
+
+    private long nowMs() {
+        return calls.host().time().milliseconds();
+    }
+}

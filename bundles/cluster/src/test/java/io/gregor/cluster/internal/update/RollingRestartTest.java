@@ -1,0 +1,172 @@
+package io.gregor.cluster.internal.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.cluster.internal.rollout.SimulatedCluster;
+import io.gregor.cluster.internal.rollout.SimulatedCluster.Load;
+import io.gregor.internal.plugin.Updates;
+import io.gregor.internal.rollout.ClusterUpdates.End;
+import io.gregor.internal.rollout.ClusterUpdates.Restarts;
+import io.gregor.internal.rollout.ClusterUpdates.Result;
+import io.gregor.internal.rollout.RolloutTerms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RollingRestartTest {
+    private static final RolloutTerms TERMS = SimulatedCluster.terms(Set.of(), false, false);
+
+    private final SimulatedCluster cluster = new SimulatedCluster();
+    private final Map<Integer, Machine> machines = new TreeMap<>();
+    private final List<String> starts = new ArrayList<>();
+    private NodeUpdates leader;
+    private long awayMs = 3_000;
+
+    @BeforeEach
+    void install(@TempDir Path homes) {
+        cluster.nodes.forEach((id, node) -> machines.put(id, new Machine(cluster, node, starts, homes)));
+        machines.values().forEach(machine -> machine.way = Updates.Way.RESTART);
+        leader = machine(1).bundle();
+    }
+
+    @Test
+    void goesThereAndBackThroughTheRestartsOfTheLeadingNode() {
+        assertThat(update()).isEqualTo("updated: 0.1.1 nodes=1,2,3,9");
+        assertThat(end(leader.undo(TERMS, Restarts.ALLOWED, line -> {}))).isEqualTo("undone: 0.1.0 nodes=1,2,3,9");
+        assertThat(starts)
+                .containsExactly(
+                        "2=0.1.1", "3=0.1.1", "9=0.1.1", "1=0.1.1", "2=0.1.0", "3=0.1.0", "9=0.1.0", "1=0.1.0");
+        assertThat(machines.values()).allMatch(machine -> machine.leads);
+    }
+
+    @Test
+    void takesLiveWhatItCan() {
+        machines.values().forEach(machine -> machine.way = Updates.Way.LIVE);
+        assertThat(update()).startsWith("updated");
+        assertThat(machines.values()).extracting(Machine::id).containsOnly("start 0");
+    }
+
+    @Test
+    void restartsWithoutARelease() {
+        assertThat(end(leader.restart(TERMS, Restarts.ALLOWED, line -> {}))).isEqualTo("restarted: nodes=1,2,3,9");
+        assertThat(starts).containsExactly("2=0.1.0", "3=0.1.0", "9=0.1.0", "1=0.1.0");
+    }
+
+    @Test
+    void releaseThatDoesNotStartReachesOneNode() {
+        machine(2).isBroken = true;
+        assertThat(update()).startsWith("rolled back: node 2: version=0.1.1 has not started");
+        assertThat(starts).containsExactly("2=0.1.0");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN_SERVER_ERROR", "KAFKA_STORAGE_ERROR"})
+    void releaseThatDoesWorseReachesOneNode(Errors error) {
+        cluster.node(2).load = node -> machine(2).running.equals(Machine.NEW) ? Load.failing(error, 50) : Load.USUAL;
+        assertThat(update()).startsWith("rolled back: node 2: Produce has 50.0% errors");
+        assertThat(starts).containsExactly("2=0.1.1", "2=0.1.0");
+    }
+
+    @Test
+    void allGoBackIfTheReleaseDoesNotStartOnTheLeadingNode() {
+        machine(1).isBroken = true;
+        assertThat(update()).startsWith("rolled back: node 1");
+        assertThat(machines.values()).allMatch(machine -> machine.running.equals(Machine.OLD));
+    }
+
+    @Test
+    void waitsForANodeThatIsDownAndForOneThatCannotBeSpared() {
+        cluster.node(3).isCutOff = true;
+        cluster.after(100_000, () -> cluster.node(3).isCutOff = false);
+        machine(2).obstacles = List.of("min ISR");
+        cluster.after(500_000, () -> machine(2).obstacles = List.of());
+        assertThat(update()).startsWith("updated");
+        assertThat(cluster.progress)
+                .contains("waiting: node 2 cannot be spared: min ISR")
+                .anyMatch(line -> line.startsWith("waiting: node 3 is down"));
+    }
+
+    @Test
+    void abortEndsAWaitAndTheSameCommandCompletesTheUpdate() {
+        machine(3).obstacles = List.of("min ISR");
+        cluster.after(100_000, leader::abort);
+        assertThat(update()).startsWith("incomplete: ended by update:abort");
+        machine(3).obstacles = List.of();
+        assertThat(update()).isEqualTo("updated: 0.1.1 nodes=1,3,9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 10, 25, 30, 45})
+    void goesOnAfterAStopOfTheLeadingNodeAndRestartsNobodyTwice(int second) {
+        cluster.after(second * 1_000L, leader::stop);
+        assertThat(update()).startsWith("updated");
+        assertThat(starts).containsExactly("2=0.1.1", "3=0.1.1", "9=0.1.1", "1=0.1.1");
+    }
+
+    @Test
+    void leadingNodeThatWasLongAwayRestartsNobody() {
+        cluster.after(10_000, leader::stop);
+        awayMs = 4_000_000;
+        assertThat(update()).startsWith("incomplete: the leading node was away");
+        assertThat(starts).containsExactly("2=0.1.1");
+    }
+
+    @Test
+    void damagedFileRestartsNobody() throws IOException {
+        Files.writeString(machine(1).file.file(), "{\"plan");
+        leader.resume();
+        assertThat(end(leader.follow(line -> {}))).contains("1.json cannot be read");
+        assertThat(starts).isEmpty();
+    }
+
+    @Test
+    void asksBeforeItRestartsDespiteAWarning() {
+        machine(3).doubts = List.of("no supervisor");
+        assertThat(update()).contains("--yes");
+        assertThat(cluster.progress).contains("node 3: warning: no supervisor");
+        assertThat(starts).isEmpty();
+        assertThat(end(leader.apply(Machine.RELEASE, TERMS, Restarts.CONFIRMED, line -> {})))
+                .startsWith("updated");
+    }
+
+    @Test
+    void refusesANodeOfRelease01() {
+        machine(3).speakAsRelease01();
+        assertThat(update()).startsWith("refused").contains("node 3 runs version=0.1.0, which cannot restart itself");
+    }
+
+    private String update() {
+        return end(leader.apply(Machine.RELEASE, TERMS, Restarts.ALLOWED, cluster.progress::add));
+    }
+
+    private String end(CompletableFuture<Result> begun) {
+        Result result = begun.join();
+        while (result.end() == End.RESTARTING) {
+            cluster.pass(awayMs);
+            leader = machine(1).bundle();
+            leader.resume();
+            result = leader.follow(cluster.progress::add).join();
+        }
+        assertThat(machine(1).file.exists()).isFalse();
+        assertThat(leader.isLeading()).isFalse();
+        return result.text();
+    }
+
+    private Machine machine(int id) {
+        return Objects.requireNonNull(machines.get(id));
+    }
+}
