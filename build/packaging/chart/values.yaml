@@ -10,12 +10,13 @@ image:
 replicas: 3
 
 # The first nodes are controllers too. Their number cannot change after the installation.
+# With 1, new topics have one replica unless `config` says otherwise.
 controllers: 3
 
-# default: derived from the namespace and the release's name
+# default: derived from the namespace and the release's name. Give a standby with the same names its own before you install it.
 clusterId: ""
 
-# Kafka's and Gregor's keys. They replace the chart's own; a change restarts the nodes one at a time.
+# Kafka's and Gregor's keys. They replace the chart's own; a change restarts the nodes only if it must.
 # In a value, {pod} is the pod's name and {id} its number.
 config: {}
 #  num.partitions: 6
@@ -47,6 +48,22 @@ storage:
 # The source of a volume with plugins, such as {configMap: {name: plugins}}
 plugins: {}
 
+# Some of balance, contracts, faults, guardrails and transforms. A change of `replicas` needs balance.
+shippedPlugins: [balance]
+
+# One Job checks new values, and another brings them to one pod after the other. Switch them off for plain manifests.
+hooks:
+  enabled: true
+  # Switch this off if a config provider needs the nodes' service account.
+  check: true
+  # How long a pod must stay ready before the next one changes
+  watchSeconds: 10
+  deadlineSeconds: 86400
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
+  podLabels: {}
+  podAnnotations: {}
+
 # How long a node has to drain and to shut down
 terminationGracePeriodSeconds: 300
 
@@ -62,7 +79,21 @@ networkPolicy:
 extraPorts: []
 #  - {name: external, port: 9095}
 
+serviceAnnotations: {}
+serviceAccountName: ""
+priorityClassName: ""
+
+# In the syntax of a pod. The Job that checks new values gets them too, but for the extra containers.
+initContainers: []
+extraContainers: []
+extraVolumes: []
+extraVolumeMounts: []
+
+podLabels: {}
 podAnnotations: {}
+
+# Leaves runAsUser, runAsGroup and fsGroup to the platform, as OpenShift requires.
+assignedUser: false
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000

@@ -14,6 +14,7 @@ make_deb() {
   install -D -m 644 "$from/default" "$root/etc/default/gregor"
   install -D -m 644 -t "$root/etc/gregor" "$dist"/config/{server.properties,logback*.xml}
   install -D -m 644 "$from/lintian-overrides" "$root/usr/share/lintian/overrides/gregor"
+  install -D -m 644 "$from/needrestart.conf" "$root/etc/needrestart/conf.d/gregor.conf"
   add_completion "$root/usr/share"
   add_documents "$root/usr/share"
 

@@ -38,7 +38,7 @@ public final class ImageTar {
                 .setWorkingDirectory(AbsoluteUnixPath.get("/var/lib/gregor"))
                 .addVolume(AbsoluteUnixPath.get("/var/lib/kafka/data"))
                 .addExposedPort(Port.tcp(9092))
-                .addEnvironmentVariable("PATH", "/usr/bin:/opt/java/bin")
+                .addEnvironmentVariable("PATH", "/usr/bin:/bin:/opt/java/bin")
                 .addEnvironmentVariable("JAVA_HOME", "/opt/java")
                 .addEnvironmentVariable("LANG", "C.UTF-8")
                 .addEnvironmentVariable("GREGOR_HOME", "/var/lib/gregor")

@@ -6,8 +6,8 @@ java_modules=(java.se jdk.charsets jdk.crypto.cryptoki jdk.crypto.ec jdk.httpser
   jdk.management.agent jdk.management.jfr jdk.naming.dns jdk.net jdk.security.auth jdk.security.jgss jdk.unsupported jdk.zipfs)
 
 # What the scripts call, and enough to look around. `kubectl cp` needs tar.
-programs=(bash basename cat chmod cksum cp cut date df dirname du env grep head id ln locale ls mkdir mktemp mv readlink
-  rm sed sleep sort stat stty tail tar test touch tr tty uname wc)
+programs=(bash basename cat chmod cksum cp cut date df diff dirname du env find grep gzip head id ln locale ls mkdir mktemp
+  mv readlink rm sed sleep sort stat stty tail tar test touch tr tty uname wc)
 
 make_image() {
   local layers=$work/image
@@ -30,6 +30,8 @@ java_layer() {
     --add-modules "$(IFS=, && echo "${java_modules[*]}")" --output "$runtime"
   # Windows, fonts, pictures and sound would need many more of Debian's libraries.
   rm -f "$runtime"/lib/lib{awt*,fontmanager,freetype,javajpeg,jawt,jsound,lcms,mlib_image,splashscreen}.so
+  # A pod comes back with another address, which Java would not ask for in the next 30 seconds.
+  sed -i -e '$a networkaddress.cache.ttl=5' -e '$a networkaddress.cache.negative.ttl=1' "$runtime/conf/security/java.security"
   "$runtime/bin/java" -Xshare:dump >/dev/null
 }
 
@@ -75,7 +77,8 @@ gregor_layer() {
   local root=$1 from=$here/image
   copy_distribution "$root/opt/gregor"
   install -D -m 755 "$from/gregor" "$root/usr/bin/gregor"
-  install -D -m 644 -t "$root/opt/gregor/container" "$from"/{kafka-env-to-properties.sh,server.properties}
+  install -D -m 644 -t "$root/opt/gregor/container" "$from"/{kafka-env-to-properties.sh,plugins.sh,server.properties}
+  install -m 755 "$from/hook" "$root/opt/gregor/container"
   mkdir -p "$root"/{tmp,etc/kafka/{docker,secrets},mnt/shared/{config,plugins},var/lib/{gregor,kafka/data}}
   # Compose files that wrap the start of apache/kafka call this path.
   printf '#!/bin/sh\nexec /usr/bin/gregor start "$@"\n' >"$root/etc/kafka/docker/run"

@@ -1,147 +1,210 @@
 # shellcheck shell=bash disable=SC2154,SC2034
-# Sourced by run: the Helm chart. A real API server validates and stores its objects. No kubelet runs, so start_pod
-# starts the image's file system as the stored StatefulSet says.
+# Sourced by run: the Helm chart on the cluster of kubernetes.sh.
 
-api=https://127.0.0.1:6443
-chart=$here/../chart
-
-start_api_server() {
-  local bin=$CACHE/kubernetes/bin
-  token=$(openssl rand -hex 16)
-  echo "$token,test,test,system:masters" >tokens.csv
-  openssl genrsa -out accounts.key 2048 2>/dev/null
-  "$bin/etcd" --data-dir etcd --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 >etcd.out 2>&1 &
-  api_server=($!)
-  "$bin/kube-apiserver" --etcd-servers http://127.0.0.1:2379 --cert-dir certificates --token-auth-file tokens.csv \
-    --bind-address 127.0.0.1 --advertise-address 10.88.0.1 --service-cluster-ip-range 10.89.0.0/24 \
-    --service-account-key-file accounts.key --service-account-signing-key-file accounts.key --service-account-issuer "$api" \
-    >api-server.log 2>&1 &
-  api_server+=($!)
-  eventually kubernetes /readyz
+# upgrade ARGUMENT... prints what Helm and its hooks say.
+upgrade() {
+  helm upgrade --install gregor "$chart" -f values.yaml --timeout 15m "$@" 2>&1 | tee -a helm.log
 }
 
-# kubernetes PATH [CURL_OPTION]...
-kubernetes() {
-  http --cacert certificates/apiserver.crt -H "Authorization: Bearer $token" -H 'Content-Type: application/json' "$api$1" "${@:2}"
-}
-
-helm() {
-  env -i HOME="$PWD" "$CACHE/kubernetes/bin/helm" --kube-apiserver "$api" --kube-ca-file certificates/apiserver.crt \
-    --kube-token "$token" --namespace streams "$@"
-}
-
-stateful_set() {
-  kubernetes /apis/apps/v1/namespaces/streams/statefulsets/gregor
-}
-
-# installs ARGUMENT... fails on a warning too, such as that of an unknown field or of the namespace's security level.
-installs() {
-  helm upgrade --install gregor "$chart" "$@" >helm.log 2>&1 || fail "helm upgrade $* failed"
-  ! grep -i warning helm.log || fail "helm upgrade $* warned"
-}
-
-check_chart() {
+check_chart_objects() {
   unpack_image
+  start_api_server
+  echo '{}' >values.yaml
+  step "passes Helm's lint, and installs as plain manifests with every kind of value, and with a version as Flux makes it"
+  prints '0 chart.s. failed' helm lint --strict "$chart"
+  helm package "$chart" --version 1.0.0+abc >/dev/null
+  chart=gregor-1.0.0+abc.tgz prints deployed upgrade --set hooks.enabled=false,secretName=stores,plugins.configMap.name=plugins \
+    --set priorityClassName=high,serviceAccountName=nodes,podLabels.team=a,serviceAnnotations.a=b --set-json \
+    'extraPorts=[{"name": "external", "port": 9095}],env=[{"name": "KAFKA_OPTS", "value": "-Da=b"}],networkPolicy.monitoring=[]' \
+    --set-json 'extraVolumes=[{"name": "more", "emptyDir": {}}],extraVolumeMounts=[{"name": "more", "mountPath": "/more"}]'
+  prints RollingUpdate kubernetes /apis/apps/v1/namespaces/streams/statefulsets/gregor
+  ! grep -i warning helm.log || fail "Helm has warned of an unknown field, or of the namespace's security level"
+
+  step "renders the same each time, as Argo CD needs, and refuses wrong values"
+  equal "$(helm template "$chart")" "$(helm template "$chart")"
+  prints "image: \"$image_name\"" helm template "$chart"
+  prints 'a=9223372036854775807$' helm template "$chart" --set-json config.a=9223372036854775807
+  refuses 'put it in quotes' helm template "$chart" --set-json config.a=922337203685477580
+  refuses 'controllers=5 cannot change' upgrade --set replicas=5,controllers=5
+  refuses 'replicas=2 must be at least' upgrade --set replicas=2
+  refuses "replica'|replica is" upgrade --set replica=4
+
+  step "takes the hooks on later, as after release 0.1"
+  start_controllers_and_kubelet
+  touch pending/gregor-{0,1,2}
+  upgrade --set hooks.enabled=true >/dev/null &
+  eventually kubernetes /apis/batch/v1/namespaces/streams/jobs/gregor-after
+  prints OnDelete kubernetes /apis/apps/v1/namespaces/streams/statefulsets/gregor
+}
+
+check_chart_changes() {
+  unpack_image
+  start_api_server
+  start_controllers_and_kubelet
   chart_installs
-  chart_serves
+  chart_changes_live
+  chart_refuses
+  chart_rolls
+  chart_scales
+  chart_replaces_a_volume
+  step "has lost nothing, and the application has seen no error"
+  exec 3>&-
+  wait "$load"
+  equal '' "$(grep -E '^(failed|error)' load.out)"
+  "${kcat[@]}" -b gregor-0:9092 -C -t orders -o beginning -e -q -f '%k\n' | sort -u >stored
+  equal '' "$(sed -n 's/^acknowledged //p' load.out | sort | comm -23 - stored)"
+  step "acknowledged=$(acknowledged) lost=0"
+}
+
+acknowledged() {
+  grep -c ^acknowledged load.out || true
+}
+
+has_acknowledged() {
+  (($(acknowledged) >= $1))
+}
+
+load_goes_on() {
+  eventually has_acknowledged $(($(acknowledged) + 50))
+}
+
+# Changes when a node's pod or container is replaced.
+processes() {
+  of_nodes '"\(.metadata.uid)/\(.status.containerStatuses[0].restartCount)"'
+}
+
+issue_certificate() {
+  openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=gregor -keyout key.pem -out cert.pem 2>/dev/null
+  cat key.pem cert.pem >node.pem
+  store secrets tls data node.pem
+}
+
+presents_the_latest() {
+  [[ $(openssl s_client -connect "$1:9095" </dev/null) == *"$(<cert.pem)"* ]]
 }
 
 chart_installs() {
-  step "passes Helm's lint, and installs in a namespace with the security level restricted"
-  start_api_server
-  kubernetes /api/v1/namespaces -o /dev/null \
-    -d '{"metadata": {"name": "streams", "labels": {"pod-security.kubernetes.io/warn": "restricted"}}}'
-  prints '0 chart.s. failed' helm lint --strict "$chart"
-  installs --set secretName=stores,plugins.configMap.name=plugins,storage.size=1Gi --set-json \
-    'extraPorts=[{"name": "external", "port": 9095}],env=[{"name": "KAFKA_OPTS", "value": "-Da=b"}],networkPolicy.monitoring=[]'
-  prints uninstalled helm uninstall gregor
-  printf '%s\n' 'config: {log.segment.bytes: 536870912, broker.rack: "rack\\{id}\nnode.id=9"}' 'heapOptions: -Xmx256m' >values.yaml
-  installs -f values.yaml
-
-  step "scales without a restart, and refuses what would break the quorum"
-  stateful_set >set.json
-  kubernetes /api/v1/namespaces/streams/configmaps/gregor >files.json
-  installs -f values.yaml --set replicas=4
-  equal "$(jq .spec.template set.json)" "$(stateful_set | jq .spec.template)"
-  refuses 'controllers=5 cannot change' helm upgrade gregor "$chart" --set replicas=5,controllers=5
-  refuses 'replicas=2 must be at least' helm upgrade gregor "$chart" --set replicas=2
-  refuses "replica'|replica is" helm upgrade gregor "$chart" --set replica=4
-  kill -KILL "${api_server[@]}"
-  wait "${api_server[@]}" 2>/dev/null || true
+  step "installs, with a user id that the image does not know"
+  issue_certificate
+  store configmaps plugins binaryData
+  cat >values.yaml <<YAML
+assignedUser: true
+heapOptions: -Xmx256m $quick_jvm -XX:+UseSerialGC
+hooks: {watchSeconds: 2}
+secretName: tls
+plugins: {configMap: {name: plugins}}
+config:
+  broker.rack: "rack\\\\{id}\\nnode.id=9"
+  num.partitions: 6
+  offsets.topic.num.partitions: 3
+  log.segment.bytes: 536870912
+  listeners: CLIENT://:9092,REPLICATION://:9094,TLS://:9095
+  listener.security.protocol.map: CLIENT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT,TLS:SSL
+  listener.name.tls.ssl.keystore.type: PEM
+  listener.name.tls.ssl.keystore.location: /etc/kafka/secrets/node.pem
+YAML
+  prints 'applied: pods=3' upgrade
+  equal $'rack\\1\nnode.id=9' "$(on gregor-1 config:show broker.rack -o json | jq -r .value)"
+  prints 'dry run' on gregor-0 config:rollout num.io.threads=9 --dry-run
+  on gregor-0 topic:create orders >/dev/null
+  exec 3> >(/usr/bin/python3 "$here/../../../itest/src/test/resources/longrun/librdkafka-clients.py" gregor-0:9092,gregor-1:9092 orders 20 \
+    >load.out 2>load.err)
+  load=$!
+  load_goes_on
+  first_processes=$(processes)
 }
 
-container() {
-  jq -r ".spec.template.spec.containers[0] | $1" set.json
-}
-
-# Volumes belong to root and to the pod's fsGroup. The root file system is read-only.
-create_pod() {
-  local name path group
-  create "$1" "$1.$(jq -r .spec.serviceName set.json).streams.svc.cluster.local"
-  group=$(jq .spec.template.spec.securityContext.fsGroup set.json)
-  for path in $(container '.volumeMounts[].mountPath'); do
-    mount -t tmpfs -o "gid=$group,mode=2775" tmpfs "$1$path"
+chart_changes_live() {
+  local pod
+  step "applies a key, a plugin and a renewed certificate without a restart"
+  presents_the_latest gregor-0 2>/dev/null || fail "the first certificate is not in use"
+  issue_certificate
+  store configmaps plugins binaryData image/opt/gregor/examples/example-echo.jar
+  echo '  log.retention.hours: 72' >>values.yaml
+  prints 'gregor-2: applied live: log.retention.*plugin=example-echo' upgrade
+  for pod in gregor-{0,1,2}; do
+    prints '^value +72' on "$pod" config:show log.retention.hours
+    prints 'example-echo .* live' on "$pod" plugin:list
+    eventually presents_the_latest "$pod"
   done
-  path=$(container '.volumeMounts[] | select(.name == "config").mountPath')
-  for name in $(jq -r '.data | keys[]' files.json); do
-    jq -j --arg name "$name" '.data[$name]' files.json >"$1$path/$name"
-  done
-  mount -o remount,bind,ro "$1"
+  equal "$first_processes" "$(processes)"
 }
 
-start_pod() {
-  local variables
-  user=$(jq -r '.spec.template.spec.securityContext | "\(.runAsUser):\(.runAsGroup)"' set.json)
-  mapfile -t variables < <(container '.env[] | select(.value) | "\(.name)=\(.value)"')
-  start "$1" "${variables[@]//\$(POD_NAME)/$1}"
+chart_refuses() {
+  step "refuses a typo before any pod sees it"
+  refuses 'did you mean num.io.threads' upgrade --set 'config.num\.io\.thread=12'
+  [[ $(kubernetes "$objects/configmaps/gregor") != *num.io.thread* ]] || fail "the pods' ConfigMap has the typo"
+  equal "$first_processes" "$(processes)"
+
+  step "stops at the first pod that does not start, and takes it back"
+  refuses 'not applied: pod=gregor-2: it does not start' upgrade --set heapOptions=-Xnonsense
+  prints 'applied: pods=3' upgrade
+  equal "${first_processes% *}" "$(processes | cut -d' ' -f1,2)"
+  load_goes_on
 }
 
-# probe POD KIND
-probe() {
-  http "http://${addresses[$1]}:$(container ".$2.httpGet as \$get | (.ports[] | select(.name == \$get.port).containerPort | tostring) + \$get.path")"
+chart_rolls() {
+  local before old_addresses upgrading
+  step "takes no pod while another is pending"
+  before=$(processes)
+  touch pending/gregor-0
+  kubernetes "$objects/pods/gregor-0" -X DELETE -o /dev/null
+  eventually nodes_have .status.phase 'Pending Running Running'
+  rm gregor-after-*.log
+  echo '  socket.listen.backlog.size: 64' >>values.yaml
+  prints 'gregor-1: restarts, because keys=.*backlog' upgrade &
+  upgrading=$!
+  eventually sh -c 'grep -q "waiting: pod=gregor-0 is not ready: Pending" gregor-after-*.log'
+  load_goes_on
+  equal "${before#* }" "$(processes | cut -d' ' -f2,3)"
+  nodes_have '.metadata.deletionTimestamp // "stays"' 'stays stays stays' || fail "a pod is being deleted"
+
+  step "goes on when it is back, and restarts the others for a key that needs it"
+  rm pending/gregor-0
+  wait "$upgrading"
+
+  step "rolls all pods to a new template and new addresses"
+  old_addresses=$(of_nodes .status.podIP)
+  sed -i '1i podLabels: {round: second}' values.yaml
+  prints 'gregor-0: restarted, and in sync' upgrade
+  equal 'second second second' "$(of_nodes .metadata.labels.round)"
+  equal 6 "$(tr ' ' '\n' <<<"$old_addresses $(of_nodes .status.podIP)" | sort -u | wc -l)"
+  load_goes_on
 }
 
-chart_serves() {
-  local pod hook
-  step "starts three pods, which pass their probes"
-  equal "$image_name" "$(container .image)"
-  create_pod gregor-0
-  start_pod gregor-0
-  eventually probe gregor-0 startupProbe
-  refuses 503 probe gregor-0 readinessProbe
-  for pod in gregor-{1,2}; do
-    create_pod "$pod"
-    start_pod "$pod"
-  done
-  await_ready gregor-{0,1,2}
-  prints ready probe gregor-1 readinessProbe
-  prints alive probe gregor-1 livenessProbe
-  equal $'rack\\1\nnode.id=9' "$(value_of gregor-1 broker.rack)"
-  produce gregor-0:9092 first
+# The brokers that have in-sync replicas, and how many of those each partition has
+layout() {
+  "${kcat[@]}" -b gregor-0:9092 -L -J | jq -c '[.topics[].partitions[].isrs] | [(map(.[].id) | unique), (map(length) | unique)]'
+}
 
-  step "drains a leader in preStop, and takes it back at a new address"
-  pod=gregor-$("${kcat[@]}" -b gregor-0:9092 -L -J -t greetings | jq '.topics[0].partitions[0].leader')
-  mapfile -t hook < <(container '.lifecycle.preStop.exec.command[]')
-  inside "$pod" "${hook[@]}" >pre-stop.log 2>&1 || fail "preStop ended with status $?"
-  stop "$pod"
-  produce gregor-0:9092,gregor-1:9092 second 2>/dev/null
-  readdress "$pod"
-  chmod -R g+w "$pod/var/lib/gregor"
-  start_pod "$pod"
-  await_ready "$pod"
-  has_all_replicas "$pod"
-  has_records "$pod:9092" first second
-  ! grep -F /deploy "$pod.log" | grep -E 'WARN|ERROR' || fail "the node refuses its deploy folder"
+has_three_nodes() {
+  [[ $(on gregor-0 node:list -o json | jq -c '[.. | .node? | numbers]') == '[0,1,2]' ]]
+}
 
+chart_scales() {
+  local before
+  before=$(processes)
+  step "grows to four nodes, and balances"
+  prints 'applied: pods=4' upgrade --set replicas=4
+  equal '[[0,1,2,3],[3]]' "$(layout)"
+  step "empties and unregisters the fourth in a rollback"
+  prints 'node:decommission 3' helm rollback gregor --timeout 15m
+  equal '[[0,1,2],[3]]' "$(layout)"
+  eventually has_three_nodes
+  eventually nodes_have .status.phase 'Running Running Running'
+  equal "$before" "$(processes)"
+  load_goes_on
+}
+
+chart_replaces_a_volume() {
+  local lost
   step "replaces a lost volume"
-  stop "$pod"
-  find "$pod/var/lib/gregor" -mindepth 1 -delete
-  start_pod "$pod"
-  await_ready "$pod"
-  has_all_replicas "$pod"
-  grep -q second "$pod"/var/lib/gregor/data/greetings-0/*.log || fail "the records are not copied"
-}
-
-has_all_replicas() {
-  equal 3 "$("${kcat[@]}" -b "$1:9092" -L -J -t greetings | jq '.topics[0].partitions[0].isrs | length')"
+  lost=$(home_of gregor-1)
+  kubernetes "$objects/persistentvolumeclaims/home-gregor-1" -X DELETE -o /dev/null
+  kubernetes "$objects/pods/gregor-1" -X DELETE -o /dev/null
+  eventually nodes_have '.metadata.deletionTimestamp // .status.conditions[0].status' 'True True True'
+  [[ $(home_of gregor-1) != "$lost" ]] || fail "the volume is the same"
+  eventually nodes_have '.status.containerStatuses[0].ready' 'true true true'
+  equal '[[0,1,2],[3]]' "$(layout)"
+  load_goes_on
 }

@@ -42,16 +42,6 @@ create() {
   mount --bind hosts "$1/etc/hosts"
 }
 
-# readdress NAME gives a stopped container another address, as Kubernetes does with each new pod.
-readdress() {
-  local old=${addresses[$1]} text
-  addresses[$1]=10.88.0.$((${old##*.} + 20))
-  ip -n "$1" address del "$old/24" dev eth0
-  ip -n "$1" address add "${addresses[$1]}/24" dev eth0
-  text=$(<hosts)
-  echo "${text/"$old "/"${addresses[$1]} "}" >hosts
-}
-
 # run NAME [VARIABLE=VALUE]... runs the array $command, else the image's, in the foreground.
 run() {
   # shellcheck disable=SC2016

@@ -16,7 +16,7 @@ unit_value() {
 # unit KEY runs that command of the unit, with the unit's user, umask and view of the file system.
 unit() {
   # shellcheck disable=SC2046 # the command's words
-  chroot service env -i --chdir "$(unit_value WorkingDirectory)" PATH=/usr/sbin:/usr/bin \
+  chroot service env -i --chdir "$(unit_value WorkingDirectory)" PATH=/usr/sbin:/usr/bin "$(unit_value Environment)" \
     setpriv --reuid "$(unit_value User)" --regid "$(unit_value Group)" --init-groups --no-new-privs --bounding-set -all \
     sh -c "umask $(unit_value UMask) && exec \"\$@\"" sh $(unit_value "$1")
 }
@@ -36,7 +36,8 @@ mount_service_view() {
 start_service() {
   unit ExecStart >>service.log 2>&1 &
   service=$!
-  eventually http http://127.0.0.1:9404/readyz
+  prints ^ready unit ExecStartPost
+  prints ready http http://127.0.0.1:9404/readyz
 }
 
 stop_service() {
@@ -84,8 +85,14 @@ deb_installs() {
 }
 
 deb_serves() {
-  step "starts with the unit's command, on loopback only"
+  step "fails the start of the unit if the node refuses its file"
   mount_service_view
+  echo num.io.thread=6 >>debian/etc/gregor/server.properties
+  unit ExecStart >>refused.log 2>&1 &
+  refuses 'did you mean num.io.threads' unit ExecStartPost
+  sed -i '$d' debian/etc/gregor/server.properties
+
+  step "starts with the unit's command, on loopback only"
   start_service
   prints ready as_root gregor status
   equal '' "$(ss -Hltn | grep -vF 127.0.0.1)"
@@ -112,8 +119,18 @@ deb_updates() {
   as_root install -o gregor -m 644 /usr/share/doc/gregor/examples/example-echo.jar /var/lib/gregor/deploy
   eventually has_echo_plugin
   produce 127.0.0.1:9092 second
-  stop_service
+  # shellcheck disable=SC2016 # Perl, which reads the configuration as needrestart does
+  equal 0 "$(as_root perl -e 'our %nrconf; do "/etc/needrestart/needrestart.conf";
+    print $nrconf{override_rc}{$_} for grep { "gregor.service" =~ /$_/ } keys %{$nrconf{override_rc}}')"
+
+  step "restarts by cluster:restart, with the status that the unit starts again"
+  local status=0 restarting
+  prints 'restarted: nodes=7' as_root gregor shell cluster:restart --yes &
+  restarting=$!
+  wait "$service" || status=$?
+  equal "$(unit_value RestartForceExitStatus)" "$status"
   start_service
+  wait "$restarting"
   runs_release 0~test2
   produce 127.0.0.1:9092 third
 

@@ -83,6 +83,13 @@ check_image_ssl() {
   has_no_warning broker
   ! grep -F "$password" broker.log || fail "the log has the password"
 
+  step "has the series of the alert rules, but for those that need a group or a plugin"
+  local name
+  nsenter --net=/run/netns/broker curl --silent http://127.0.0.1:9404/metrics >metrics
+  while read -r name; do
+    grep -qE "^${name}[ {]" metrics || fail "series=$name is missing"
+  done < <(grep -oE '(kafka|gregor)_[a-z_]+' image/opt/gregor/config/alerts.yml | grep -vE 'consumergroup|plugin_state')
+
   step "refuses a client without a certificate"
   publish broker -X security.protocol=SSL -X ssl.ca.location=cert.pem
   refuses 'certificate|SSL' "${kcat[@]}" -b localhost:9093 -L -m 5
@@ -176,4 +183,41 @@ check_image_cluster() {
   prints ' 3 brokers' "${kcat[@]}" -b kafka-2:19092 -L
   produce kafka-1:19092 hello
   has_records kafka-3:19092 hello
+}
+
+check_image_isolated() {
+  unpack_image
+  create controller
+  create broker
+  local quorum=("${combined[@]}" KAFKA_CONTROLLER_QUORUM_VOTERS=1@controller:9093)
+  echo 'KafkaServer { org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b" user_a="b"; };' \
+    >broker/etc/kafka/secrets/jaas.conf
+  step "starts with the variables of a controller and of a broker with SASL"
+  start controller "${quorum[@]}" KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=controller KAFKA_LISTENERS=CONTROLLER://:9093 \
+    KAFKA_INTER_BROKER_LISTENER_NAME=PLAINTEXT
+  start broker "${quorum[@]}" KAFKA_NODE_ID=4 KAFKA_PROCESS_ROLES=broker KAFKA_INTER_BROKER_LISTENER_NAME=SASL_PLAINTEXT \
+    'KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT' KAFKA_LISTENERS=SASL_PLAINTEXT://:19094 \
+    KAFKA_ADVERTISED_LISTENERS=SASL_PLAINTEXT://broker:19094 KAFKA_SASL_{ENABLED_MECHANISMS,MECHANISM_INTER_BROKER_PROTOCOL}=PLAIN \
+    KAFKA_OPTS=-Djava.security.auth.login.config=/etc/kafka/secrets/jaas.conf
+  await_ready controller broker
+  kcat+=(-X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN -X sasl.username=a -X sasl.password=b)
+  produce broker:19094 hello
+  has_records broker:19094 hello
+  prints 'has no controller meanwhile' inside controller gregor drain --when-safe --dry-run
+}
+
+check_image_testcontainers() {
+  unpack_image
+  create broker
+  step "starts as KafkaContainer does it: by sh, with a script that is copied in later"
+  local command=(sh -c 'until [ -x /tmp/start.sh ]; do sleep 0.1; done; /tmp/start.sh')
+  start broker "${combined[@]}" KAFKA_NODE_ID=1 KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9094 KAFKA_INTER_BROKER_LISTENER_NAME=BROKER \
+    'KAFKA_LISTENERS=PLAINTEXT://:9092,BROKER://:9093,CONTROLLER://:9094' KAFKA_LOG_FLUSH_INTERVAL_MESSAGES=9223372036854775807 \
+    'KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=BROKER:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT'
+  printf '%s\n' '#!/bin/bash' 'export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://broker:9092,BROKER://broker:9093' /etc/kafka/docker/run \
+    >broker/tmp/start.sh
+  chmod +x broker/tmp/start.sh
+  eventually grep -q 'Transitioning from RECOVERY to RUNNING' broker.log
+  produce broker:9092 hello
+  has_records broker:9092 hello
 }

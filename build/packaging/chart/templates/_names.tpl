@@ -20,5 +20,5 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- define "gregor.labels" -}}
 {{ include "gregor.selector" . }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
+helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimAll "-_." }}
 {{- end }}

@@ -39,8 +39,27 @@
 {{- $_ = set $settings "advertised.listeners" (printf "%s,CONTROLLER://{pod}.%s:9093" (get $settings "advertised.listeners") $domain) }}
 {{- end }}
 {{- range $key, $value := $settings }}
+{{- if and (kindIs "float64" $value) (gt (float64 $value) 9007199254740991.0) }}
+{{- if ne $value 9223372036854775807.0 }}
+{{- fail (printf "config.%s is too large for a number of YAML; put it in quotes" $key) }}
+{{- end }}
+{{- $value = "9223372036854775807" }}
+{{- end }}
 {{- /* Helm would print a large number with an exponent. */}}
 {{- $text := kindIs "string" $value | ternary $value (toJson $value) | replace "{pod}" $pod | replace "{id}" (toString $.id) }}
 {{ $key }}={{ $text | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{- end }}
+{{- end }}
+
+{{/* The entries of a ConfigMap. Takes a dict with the chart's `root` and the nodes' `ids`. */}}
+{{- define "gregor.files" -}}
+shipped-plugins: {{ join "\n" .root.Values.shippedPlugins | quote }}
+{{- range .ids }}
+{{ include "gregor.name" $.root }}-{{ . }}.properties: |
+  {{- include "gregor.properties" (dict "root" $.root "id" .) | trim | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{- define "gregor.checksum" -}}
+{{ include "gregor.files" (dict "root" . "ids" (list 0)) | sha256sum | quote }}
 {{- end }}

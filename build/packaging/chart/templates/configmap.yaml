@@ -15,7 +15,5 @@ metadata:
   labels: {{- include "gregor.labels" . | nindent 4 }}
 data:
   controllers: {{ quote $controllers }}
-  {{- range $id := until (int .Values.replicas) }}
-  {{ $name }}-{{ $id }}.properties: |
-    {{- include "gregor.properties" (dict "root" $ "id" $id) | trim | nindent 4 }}
-  {{- end }}
+  checksum: {{ include "gregor.checksum" . }}
+  {{- include "gregor.files" (dict "root" . "ids" (until (int .Values.replicas))) | nindent 2 }}

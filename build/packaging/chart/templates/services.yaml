@@ -4,6 +4,7 @@ kind: Service
 metadata:
   name: {{ include "gregor.name" . }}
   labels: {{- include "gregor.labels" . | nindent 4 }}
+  annotations: {{ toJson (.Values.serviceAnnotations | default dict) }}
 spec:
   selector: {{- include "gregor.selector" . | nindent 4 }}
   ports:

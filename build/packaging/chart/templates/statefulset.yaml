@@ -1,4 +1,5 @@
 {{- $name := include "gregor.name" . }}
+{{- $hasHooks := (.Values.hooks).enabled }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,26 +8,32 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ $name }}-nodes
-  # No node is ready before a majority of the controllers runs. An update still takes one pod at a time.
+  # No node is ready before a majority of the controllers runs.
   podManagementPolicy: Parallel
+  {{- if $hasHooks }}
+  # The controller would take a pod while another is missing, so the hook after each change deletes them.
+  updateStrategy: {type: OnDelete}
+  {{- end }}
   selector:
     matchLabels: {{- include "gregor.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "gregor.selector" . | nindent 8 }}
+      labels: {{ merge (include "gregor.selector" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
       annotations:
-        checksum/config: {{ include "gregor.properties" (dict "root" . "id" 0) | sha256sum | quote }}
+        kubectl.kubernetes.io/default-container: gregor
+        {{- if not $hasHooks }}
+        checksum/config: {{ include "gregor.checksum" . }}
+        {{- end }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
       automountServiceAccountToken: false
-      enableServiceLinks: false
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      securityContext: {{ toJson .Values.podSecurityContext }}
-      imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
-      nodeSelector: {{ toJson .Values.nodeSelector }}
-      tolerations: {{ toJson .Values.tolerations }}
+      {{- include "gregor.placement" . | nindent 6 }}
       topologySpreadConstraints: {{ toJson .Values.topologySpreadConstraints }}
       affinity:
         {{- with .Values.affinity }}
@@ -40,27 +47,11 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "gregor.selector" . | nindent 20 }}
         {{- end }}
+      initContainers: {{ toJson .Values.initContainers }}
       containers:
         - name: gregor
-          image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion | toString) | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: GREGOR_CONFIG_FILE
-              value: /mnt/shared/config/$(POD_NAME).properties
-            - name: CLUSTER_ID
-              value: {{ include "gregor.clusterId" . | quote }}
-            - name: GREGOR_HEAP_OPTS
-              value: {{ quote .Values.heapOptions }}
-            - name: GREGOR_LOG_FORMAT
-              value: {{ .Values.logFormat }}
-            {{- with .Values.env }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
-          envFrom: {{ toJson .Values.envFrom }}
+          {{- include "gregor.image" . | nindent 10 }}
+          {{- include "gregor.settings" . | nindent 10 }}
           ports:
             - {name: client, containerPort: 9092}
             - {name: controller, containerPort: 9093}
@@ -85,39 +76,25 @@ spec:
           lifecycle:
             preStop:
               exec:
-                command: [gregor, drain, --delay, "5", --no-stop]
+                command: [gregor, drain, --when-safe, --timeout, {{ div .Values.terminationGracePeriodSeconds 2 | quote }}, --delay, "5", --no-stop]
           resources: {{ toJson .Values.resources }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-          terminationMessagePolicy: FallbackToLogsOnError
-          volumeMounts:
-            - {name: home, mountPath: /var/lib/gregor}
-            - {name: tmp, mountPath: /tmp}
-            - {name: config, mountPath: /mnt/shared/config, readOnly: true}
-            {{- if .Values.secretName }}
-            - {name: secrets, mountPath: /etc/kafka/secrets, readOnly: true}
-            {{- end }}
-            {{- if .Values.plugins }}
-            - {name: plugins, mountPath: /mnt/shared/plugins, readOnly: true}
-            {{- end }}
+        {{- range .Values.extraContainers }}
+        - {{ toJson . }}
+        {{- end }}
       volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: config
-          configMap: {name: {{ $name }}}
-        {{- with .Values.secretName }}
-        - name: secrets
-          secret: {secretName: {{ quote . }}, defaultMode: 0440}
-        {{- end }}
-        {{- with .Values.plugins }}
-        - name: plugins
-          {{- toYaml . | nindent 10 }}
-        {{- end }}
+        - name: files
+          projected:
+            sources:
+              - configMap: {name: {{ $name }}}
+              # Tells the hook when the kubelet has refreshed the volumes.
+              - downwardAPI:
+                  items:
+                    - {path: refresh, fieldRef: {fieldPath: "metadata.annotations['gregor-refresh']"}}
+        {{- include "gregor.volumes" . | nindent 8 }}
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: home
       spec:
         accessModes: [ReadWriteOnce]

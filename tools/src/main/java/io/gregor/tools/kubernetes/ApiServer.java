@@ -1,0 +1,141 @@
+package io.gregor.tools.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** Calls Kubernetes as the pod's service account, in the pod's namespace. Immutable. */
+record ApiServer(HttpClient client, String address, String namespace) {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    static ApiServer ofThisPod() throws IOException, GeneralSecurityException {
+        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+        authorities.load(null, null);
+        try (InputStream file = Files.newInputStream(ACCOUNT.resolve("ca.crt"))) {
+            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
+                authorities.setCertificateEntry("authority-" + authorities.size(), one);
+            }
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(authorities);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        return new ApiServer(
+                HttpClient.newBuilder()
+                        .sslContext(tls)
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build(),
+                Utils.formatAddress(
+                        System.getenv("KUBERNETES_SERVICE_HOST"),
+                        Integer.valueOf(System.getenv("KUBERNETES_SERVICE_PORT"))),
+                Files.readString(ACCOUNT.resolve("namespace")).strip());
+    }
+
+    /** Takes a path such as {@code pods/gregor-0}. Returns a missing node if there is no such object. */
+    JsonNode get(String path) throws IOException, InterruptedException {
+        return send("GET", path, null);
+    }
+
+    /** Does nothing if an object of that name exists. */
+    void create(String kind, Map<String, Object> object) throws IOException, InterruptedException {
+        send("POST", kind, object);
+    }
+
+    /** Spares a later object of the same name. */
+    void delete(String path, String uid) throws IOException, InterruptedException {
+        send("DELETE", path, Map.of("preconditions", Map.of("uid", uid)));
+    }
+
+    void annotate(String path, String key, String value) throws IOException, InterruptedException {
+        patch(path, Map.of("metadata", Map.of("annotations", Map.of(key, value))));
+    }
+
+    /** A null removes its field. */
+    void patch(String path, Map<String, Object> fields) throws IOException, InterruptedException {
+        send("PATCH", path, fields);
+    }
+
+    private JsonNode send(String method, String path, @Nullable Object body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(uri("https", path))
+                .timeout(LIMIT)
+                .header("Authorization", authorization())
+                .header("Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : JSON.writeValueAsString(body)))
+                .build();
+        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        return switch (response.statusCode()) {
+            case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_CREATED, HttpURLConnection.HTTP_ACCEPTED ->
+                JSON.readTree(response.body());
+            case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_CONFLICT -> JSON.missingNode();
+            case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
+                throw new IllegalStateException("the Job may not " + method + " " + path
+                        + "; if Helm has timed out, repeat the upgrade with a longer --timeout");
+            default -> throw new IOException(method + " " + path + " has status=" + response.statusCode());
+        };
+    }
+
+    /** Runs a program in a node's container, and passes each piece of its output on. */
+    ExecStream.Result exec(String pod, List<String> command, Consumer<String> output)
+            throws IOException, InterruptedException {
+        String words = command.stream()
+                .map(word -> "&command=" + URLEncoder.encode(word, UTF_8))
+                .collect(Collectors.joining());
+        ExecStream stream = new ExecStream(output);
+        try {
+            WebSocket socket = client.newWebSocketBuilder()
+                    .subprotocols(ExecStream.PROTOCOL)
+                    .connectTimeout(LIMIT)
+                    .header("Authorization", authorization())
+                    .buildAsync(
+                            uri("wss", "pods/" + pod + "/exec?container=gregor&stdout=true&stderr=true" + words),
+                            stream)
+                    .get();
+            try {
+                return stream.await();
+            } finally {
+                socket.abort();
+            }
+        } catch (ExecutionException failed) {
+            throw new IOException("pod=" + pod + " runs no command: " + failed.getCause(), failed);
+        }
+    }
+
+    private URI uri(String scheme, String path) {
+        String group = path.startsWith("statefulsets/") ? "/apis/apps/v1" : "/api/v1";
+        return URI.create(scheme + "://" + address + group + "/namespaces/" + namespace + "/" + path);
+    }
+
+    /** The kubelet renews the file. */
+    private static String authorization() throws IOException {
+        return "Bearer " + Files.readString(ACCOUNT.resolve("token")).strip();
+    }
+}

@@ -1,0 +1,87 @@
+package io.gregor.tools.kubernetes;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.utils.Time;
+
+/**
+ * The objects of one installed chart, and what its values ask for. Owned by the main thread.
+ *
+ * @param name of the StatefulSet and the ConfigMap
+ */
+record Release(ApiServer api, String name, int replicas, PrintStream out) {
+    /** On the ConfigMap: {@code due} from before new nodes come until they have their share. */
+    static final String BALANCE = "gregor-balance";
+
+    private static final long POLL_MS = 1_000;
+
+    /** Returns what is still in the way, or an empty text. */
+    interface Obstacle {
+        String find() throws IOException, InterruptedException;
+    }
+
+    String configMap() {
+        return "configmaps/" + name;
+    }
+
+    String statefulSet() {
+        return "statefulsets/" + name;
+    }
+
+    Pod pod(int id) throws IOException, InterruptedException {
+        return new Pod(name + "-" + id, api.get("pods/" + name + "-" + id));
+    }
+
+    /** Takes words with single spaces. */
+    ExecStream.Result run(int id, String command) throws IOException, InterruptedException {
+        return api.exec(name + "-" + id, List.of(command.split(" ", -1)), text -> {});
+    }
+
+    /** Has a ready node carry out an order of the plugin {@code balance}, after the one under way. */
+    void order(String command) throws IOException, InterruptedException {
+        for (int id = 0; id < replicas; id++) {
+            Pod pod = pod(id);
+            if (pod.unready().isEmpty()) {
+                out.println(command);
+                run(id, "gregor shell balance:wait");
+                ExecStream.Result result =
+                        api.exec(pod.name(), List.of("gregor", "shell", command + " --wait"), out::print);
+                if (result.status() != 0) {
+                    throw new IllegalStateException(command + " has failed: " + result.reason());
+                }
+                return;
+            }
+        }
+        throw new IOException("no pod is ready for " + command);
+    }
+
+    /** Why a pod other than this one is not ready; empty if all are. */
+    String unreadyBeside(int except) throws IOException, InterruptedException {
+        String why = "";
+        for (int id = 0; id < replicas && why.isEmpty(); id++) {
+            why = id == except ? "" : pod(id).unready();
+        }
+        return why;
+    }
+
+    /** Says each new obstacle. A call that does not get through is one too. The Job's deadline is the only limit. */
+    void awaitNo(Obstacle obstacle) throws InterruptedException {
+        for (String shown = ""; ; Time.SYSTEM.sleep(POLL_MS)) {
+            String why;
+            try {
+                why = obstacle.find();
+            } catch (IOException fault) {
+                why = Objects.toString(fault.getMessage(), fault.toString());
+            }
+            if (why.isEmpty()) {
+                return;
+            }
+            if (!why.equals(shown)) {
+                out.println("waiting: " + why);
+                shown = why;
+            }
+        }
+    }
+}
