@@ -22,6 +22,7 @@ import io.gregor.transport.internal.security.SecureChannel;
 import io.gregor.transport.internal.security.SecurityParts;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
@@ -121,6 +122,7 @@ public abstract class ProcessorRace {
         QUOTA.tryAcquireSlot(() -> {});
         ConnectionSecurity security =
                 new ConnectionSecurity("client", key, TRANSPORT.handshakeExecutor(NAME), () -> null);
+        security.facts().registerAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         SecureChannel channel =
                 new SecureChannel(security, CHANNELS.layer().part().open(security), CHANNELS, 0);
         AcceptedSocket accepted = new AcceptedSocket(socket, InetAddress.getLoopbackAddress(), QUOTA);
