@@ -70,7 +70,7 @@ class BrokenReleasesIT {
                 .containsPattern("io.gregor.handlers-cluster +live")
                 .containsPattern("io.gregor.transport +short wait +requests wait while their connections move")
                 .containsPattern("io.gregor.internal-api +restart")
-                .contains("gregor drain");
+                .contains("add --cluster --restart");
     }
 
     @Test
