@@ -21,6 +21,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @ServesApi(api_key = 11, api_brief = true)
 public final class JoinGroupHandler implements RequestHandler {
+    private static final short LAST_VERSION_OF_KAFKAJS = 5;
+
     private final GroupCoordinator coordinator;
     private final Authorization authorization;
 
@@ -48,7 +50,18 @@ public final class JoinGroupHandler implements RequestHandler {
         AsyncResponses.send(
                 request,
                 AsyncResponses.orEarly(request, joined, () -> joinAgain(body)),
-                response -> new JoinGroupResponse(response, request.apiVersion()));
+                response -> new JoinGroupResponse(retriable(body, response), request.apiVersion()));
+    }
+
+    /**
+     * A member of kafkajs does not repeat a join that finds its new coordinator loading. It commits to the old one until it
+     * crashes, and its successor waits out the session. Every client repeats a join after NOT_COORDINATOR.
+     */
+    private static JoinGroupResponseData retriable(JoinGroupRequest request, JoinGroupResponseData response) {
+        boolean wouldGiveUp = response.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code()
+                && request.version() <= LAST_VERSION_OF_KAFKAJS
+                && !request.data().memberId().isEmpty();
+        return wouldGiveUp ? response.setErrorCode(Errors.NOT_COORDINATOR.code()) : response;
     }
 
     /** The response on forced completion. It makes the client rejoin as the same member on another connection. */

@@ -52,6 +52,8 @@ import org.apache.kafka.common.requests.OffsetDeleteResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClassicGroupHandlersTest {
     private final HandlerFixture fixture = new HandlerFixture().topic("t", Uuid.randomUuid());
@@ -106,6 +108,19 @@ class ClassicGroupHandlersTest {
 
         assertThat(fixture.lastRequest().answer(JoinGroupResponse.class).data().generationId())
                 .isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5,m,NOT_COORDINATOR", "5,'',COORDINATOR_LOAD_IN_PROGRESS", "6,m,COORDINATOR_LOAD_IN_PROGRESS"})
+    void aLoadingCoordinatorGivesAnErrorThatTheMemberRetries(short version, String member, Errors expected) {
+        handle(
+                new JoinGroupHandler(coordinator, authorization),
+                new JoinGroupRequest(join().data().setMemberId(member), version));
+
+        joined.complete(new JoinGroupResponseData().setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code()));
+
+        assertThat(fixture.lastRequest().answer(JoinGroupResponse.class).error())
+                .isEqualTo(expected);
     }
 
     @Test
