@@ -70,6 +70,23 @@ class MetadataHandlerTest {
     }
 
     @Test
+    void aBrokerInControlledShutdownIsListedOnlyWhileItLeadsOrIsTheLast() {
+        MetadataImage leaving = Images.with(image, 2, Images.broker(1, false).setInControlledShutdown(true));
+        metadata.serve(leaving);
+        assertThat(ask(12, new MetadataRequestData()).brokers())
+                .extracting(MetadataResponseBroker::nodeId)
+                .containsExactly(1);
+
+        metadata.serve(Images.with(leaving, 3, Images.broker(2, false), Images.partition(OTHER_ID, 2)));
+
+        assertThat(ask(12, named("t")).brokers()).hasSize(2);
+        assertThat(ask(12, named("other")).brokers())
+                .extracting(MetadataResponseBroker::nodeId)
+                .containsExactly(2);
+        assertThat(ask(12, named("other")).controllerId()).isEqualTo(2);
+    }
+
+    @Test
     void topicsAreFoundById() {
         MetadataRequestData body = new MetadataRequestData();
         body.topics().add(new MetadataRequestTopic().setName(null).setTopicId(Images.TOPIC_ID));

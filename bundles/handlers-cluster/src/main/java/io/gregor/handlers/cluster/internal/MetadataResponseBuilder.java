@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
@@ -210,11 +211,12 @@ public final class MetadataResponseBuilder {
     }
 
     private MetadataResponseData response(MetadataRequest request, List<MetadataResponseTopic> topics) {
+        List<Node> brokers = brokers(topics);
         MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(identity.clusterId())
-                .setControllerId(controllerId())
+                .setControllerId(controllerId(brokers))
                 .setClusterAuthorizedOperations(clusterOperations(request));
-        for (Node broker : view.getAliveBrokerNodes(context.listenerName)) {
+        for (Node broker : brokers) {
             response.brokers()
                     .add(new MetadataResponseBroker()
                             .setNodeId(broker.id())
@@ -227,13 +229,35 @@ public final class MetadataResponseBuilder {
     }
 
     /**
-     * The broker that forwards an admin client's requests. Kafka draws one for each response. A cached response would
-     * keep naming one that has died, so this broker names itself unless it is fenced.
+     * Leaves out a broker in controlled shutdown as soon as it leads none of the partitions. A client asks once, when the leaders
+     * move, and kafkajs would sleep in turns of 5 s for a listed broker without partitions, until after that one is back.
      */
-    private int controllerId() {
-        return view.hasAliveBroker(identity.nodeId())
-                ? identity.nodeId()
-                : view.getRandomAliveBrokerId().orElse(MetadataResponse.NO_CONTROLLER_ID);
+    private List<Node> brokers(List<MetadataResponseTopic> topics) {
+        List<Node> alive = view.getAliveBrokerNodes(context.listenerName);
+        List<Node> staying = alive.stream()
+                .filter(broker -> !view.isBrokerShuttingDown(broker.id()) || leadsAny(broker, topics))
+                .toList();
+        return staying.isEmpty() ? alive : staying;
+    }
+
+    private static boolean leadsAny(Node broker, List<MetadataResponseTopic> topics) {
+        return topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.leaderId() == broker.id());
+    }
+
+    /**
+     * The broker that forwards an admin client's requests. Kafka draws one for each response. A cached response would
+     * keep naming one that has died, so this broker names itself if it is listed.
+     */
+    private int controllerId(List<Node> brokers) {
+        if (brokers.stream().anyMatch(broker -> broker.id() == identity.nodeId())) {
+            return identity.nodeId();
+        }
+        return brokers.isEmpty()
+                ? view.getRandomAliveBrokerId().orElse(MetadataResponse.NO_CONTROLLER_ID)
+                : brokers.get(ThreadLocalRandom.current().nextInt(brokers.size()))
+                        .id();
     }
 
     private int clusterOperations(MetadataRequest request) {
