@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.failover;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,11 @@ public final class DeathWatch {
     private final long sessionMs;
     private final Time time;
 
-    /** The brokers that have reached this leader, and its predecessor. The others may still be looking for it. */
+    /** The brokers that have reached this leader, and its recent predecessors. The others may still be looking for it. */
     private final Set<Integer> expected = new HashSet<>();
+
+    /** When each recent leader was last known as such. The death of one can be followed by several elections. */
+    private final Map<Integer, Long> ledUntilMs = new HashMap<>();
 
     private int leader = -1;
     private boolean isLeading;
@@ -58,9 +62,11 @@ public final class DeathWatch {
     }
 
     public void onLeader(OptionalInt next) {
+        long nowMs = time.hiResClockMs();
+        ledUntilMs.values().removeIf(untilMs -> nowMs - untilMs >= sessionMs);
+        ledUntilMs.put(leader, nowMs);
         expected.clear();
-
-        expected.add(leader);
+        expected.addAll(ledUntilMs.keySet());
         leader = next.orElse(leader);
         isLeading = next.isPresent() && leader == nodeId;
     }

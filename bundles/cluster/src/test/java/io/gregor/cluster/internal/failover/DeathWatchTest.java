@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Controller 100 watches the brokers 1 to 3, whose epochs are 11 to 13. */
@@ -96,6 +97,19 @@ class DeathWatchTest implements DeathWatch.Cluster {
 
         time.advanceMs(1);
         assertThat(check()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,8999,1", "100,8999,1", "1,9000,0"})
+    void aSecondElectionWithinTheSessionDoesNotHideTheDeadLeader(int between, long ledMs, int fencings) {
+        watch.onLeader(OptionalInt.of(3));
+        kill(3);
+        watch.onLeader(OptionalInt.of(between));
+        time.advanceMs(ledMs);
+        watch.onLeader(OptionalInt.empty());
+        watch.onLeader(OptionalInt.of(100));
+
+        assertThat(check()).hasSize(fencings);
     }
 
     @Test
