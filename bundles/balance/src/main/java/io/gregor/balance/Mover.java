@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartitionReplica;
 
 /** Begins, watches and ends single moves. Kafka's controller removes an old replica only when the new ones are in sync. Immutable. */
 record Mover(Cluster cluster) {
-    Progress.Step step(Move move) {
+    Progress.Step step(Move move, boolean isThrottled) {
         Layout.Partition one = move.partition();
         return new Progress.Step(
                 one.name().topic(),
@@ -26,7 +26,7 @@ record Mover(Cluster cluster) {
                 move.disk(),
                 move.bytes(),
                 one.bytesPerSecond(),
-                new Throttles(cluster).missing(move));
+                isThrottled ? new Throttles(cluster).missing(move) : List.of());
     }
 
     private Optional<ClusterMetadata.Partition> now(Progress.Step step) {

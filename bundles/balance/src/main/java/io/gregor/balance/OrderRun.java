@@ -113,23 +113,35 @@ final class OrderRun {
     }
 
     private void make(List<Move> moves) {
-        if (!awaitTurn(moves.stream().map(mover::step).toList())) {
+        if (!awaitTurn(moves.stream().map(move -> mover.step(move, false)).toList())) {
             return;
         }
         long beganMs = nowMs();
+        boolean isThrottled = needsThrottle(Move.bytes(moves));
         List<Step> steps = withRoom(moves).stream()
-                .map(mover::step)
+                .map(move -> mover.step(move, isThrottled))
                 .filter(mover::isAsPlanned)
                 .toList();
-        boolean needsRates = progress.ownRates().isEmpty() && steps.stream().anyMatch(step -> step.bytes() > 0);
+        boolean needsRates = progress.ownRates().isEmpty() && isThrottled;
         put(progress.moving(steps, needsRates ? throttles.unsetRates() : progress.ownRates()));
         adjustRate();
         for (Step step : steps) {
             throttles.set(step, true);
             mover.begin(step);
         }
-        cluster.pause(pace.restMs());
+        rest(pace.restMs(isThrottled ? 0 : Move.bytes(moves), cluster.wishes().bytesPerSecond()));
         finishSteps(beganMs);
+    }
+
+    /** A throttle lets the bytes of some seconds pass at once, and each change of it costs every broker more than a small move. */
+    private boolean needsThrottle(long bytes) {
+        return bytes > cluster.wishes().bytesPerSecond() || (bytes > 0 && throttles.hasOtherRates(progress.ownRates()));
+    }
+
+    private void rest(long timeMs) {
+        for (long endMs = nowMs() + timeMs; nowMs() < endMs && isWanted(); ) {
+            cluster.pause(Math.min(POLL_MS, Math.max(0, endMs - nowMs())));
+        }
     }
 
     /** A broker picks the disk of a new replica itself, so each of its open disks must have the room. */
@@ -170,7 +182,8 @@ final class OrderRun {
     private void adjustRate() {
         long next = pace.of(cluster.wishes().bytesPerSecond())
                 + 2 * progress.steps().stream().mapToLong(Step::bytesPerSecond).sum();
-        if (!progress.ownRates().isEmpty() && Math.abs(next - rate) > rate / 4) {
+        boolean isUsed = progress.steps().stream().anyMatch(step -> step.bytes() > 0);
+        if (isUsed && !progress.ownRates().isEmpty() && Math.abs(next - rate) > rate / 4) {
             throttles.setRates(progress.ownRates(), next);
             rate = next;
         }
@@ -201,6 +214,9 @@ final class OrderRun {
         }
         if (pace.isUpdating(nowMs())) {
             return Optional.of("an update runs");
+        }
+        if (pace.isMeasuring()) {
+            return Optional.of("measuring the producers at rest");
         }
         return next.stream().filter(mover::isAsPlanned).allMatch(mover::isInSync)
                 ? Optional.empty()

@@ -12,6 +12,7 @@ final class Pace {
 
     private static final int MAX_HALVINGS = 4;
     private static final int CALM_INTERVALS = 2;
+    private static final int REST_INTERVALS = 3;
     private static final int MIN_REQUESTS = 10;
     private static final double WORSE = 1.2;
     private static final double SLACK_NS = 250_000;
@@ -20,12 +21,14 @@ final class Pace {
     private static final long AFTER_UPDATE_MS = 15_000;
 
     private Map<Integer, ClusterHealth.Report> last = Map.of();
-    private double restNs = Double.NaN;
+    private double restNs = Double.POSITIVE_INFINITY;
+    private int restIntervals;
+    private boolean isMeasuring;
     private int halvings = 2;
     private int calm;
     private long updateEndsMs = Long.MIN_VALUE;
 
-    /** The first interval with requests counts as rest. */
+    /** The best of the first intervals with requests counts as rest, since the order itself keeps the brokers busy for a moment. */
     void observe(Map<Integer, ClusterHealth.Report> reports, long nowMs) {
         if (reports.values().stream().anyMatch(ClusterHealth.Report::isUpdating)) {
             updateEndsMs = nowMs + AFTER_UPDATE_MS;
@@ -33,8 +36,12 @@ final class Pace {
         boolean isFirst = last.isEmpty();
         double meanNs = meanNs(reports);
         last = reports;
-        restNs = Double.isNaN(restNs) ? meanNs : restNs;
-        if (meanNs > WORSE * restNs + SLACK_NS) {
+        isMeasuring = false;
+        if (!Double.isNaN(meanNs) && restIntervals < REST_INTERVALS) {
+            restNs = Math.min(restNs, meanNs);
+            isMeasuring = ++restIntervals < REST_INTERVALS;
+            halvings = MAX_HALVINGS;
+        } else if (meanNs > WORSE * restNs + SLACK_NS) {
             halvings = Math.min(MAX_HALVINGS, halvings + 1);
             calm = 0;
         } else if (!isFirst && ++calm == CALM_INTERVALS) {
@@ -57,6 +64,11 @@ final class Pace {
         return requests < MIN_REQUESTS ? Double.NaN : timeNs / requests;
     }
 
+    /** Whether producers write, and their time at rest is not known yet. */
+    boolean isMeasuring() {
+        return isMeasuring;
+    }
+
     boolean isUpdating(long nowMs) {
         return nowMs < updateEndsMs;
     }
@@ -66,8 +78,8 @@ final class Pace {
         return Math.max(1, limit >> halvings);
     }
 
-    /** Moves of small partitions end before a throttle acts, so they are spaced out. */
-    long restMs() {
-        return 250L * ((1 << halvings) - 1);
+    /** Spaces out the moves, so that bytes without a throttle keep to the present part of the rate too. */
+    long restMs(long unthrottledBytes, long bytesPerSecond) {
+        return Math.max(250L * ((1 << halvings) - 1), 1_000 * unthrottledBytes / of(bytesPerSecond));
     }
 }

@@ -28,6 +28,13 @@ record Throttles(Cluster cluster) {
                 .toList();
     }
 
+    /** Whether an operator has set a rate. */
+    boolean hasOtherRates(List<String> own) {
+        return RATES.stream()
+                .anyMatch(key -> !own.contains(key)
+                        && cluster.setting(Cluster.DEFAULTS, key).isPresent());
+    }
+
     /** Null removes them. The keys come from a topic, which must not name any other setting. */
     void setRates(List<String> keys, @Nullable Long bytesPerSecond) {
         Map<String, @Nullable String> values = new HashMap<>();

@@ -44,6 +44,9 @@ class GrowAndShrinkIT {
     private static final int AT_REST = 4_000;
     private static final String VALUE = "x".repeat(200);
 
+    /** The default window is smaller than one segment of the loopback, so the first large fetch can wait 200 ms for TCP's probe. */
+    private static final List<String> OVER_LOOPBACK = List.of("replica.socket.receive.buffer.bytes=-1");
+
     private final Queue<Long> timesNs = new ConcurrentLinkedQueue<>();
     private final Queue<Exception> errors = new ConcurrentLinkedQueue<>();
     private final Set<String> read = ConcurrentHashMap.newKeySet();
@@ -53,8 +56,8 @@ class GrowAndShrinkIT {
 
     @Test
     void noErrorReachesTheApplication(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
-        try (Cluster cluster =
-                new Cluster(directory, Cluster.BROKERS, spec -> new GregorNode(Balancing.enable(spec)))) {
+        try (Cluster cluster = new Cluster(
+                directory, Cluster.BROKERS, spec -> new GregorNode(Balancing.enable(spec.with(OVER_LOOPBACK))))) {
             cluster.start();
             cluster.topics()
                     .create("orders", PARTITIONS, "min.insync.replicas=2")

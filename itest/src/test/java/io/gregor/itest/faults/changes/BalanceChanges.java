@@ -47,6 +47,7 @@ public final class BalanceChanges implements Part {
     @Override
     public void settings(Node node, Map<String, String> settings) {
         settings.put("balance.reserve.percent", "0");
+        settings.put("balance.max.bytes.per.second", "8388608"); // so that the larger moves need a throttle
     }
 
     private String turn() {
