@@ -31,9 +31,18 @@ version_key() {
   printf '%09d%09d%09d' $((10#${BASH_REMATCH[1]})) $((10#${BASH_REMATCH[2]})) $((10#${BASH_REMATCH[3]}))
 }
 
+# Taken for a missing one, such a file would start another release. last_line runs in a subshell, and cannot end the start.
+require_readable_updates() {
+  local file
+  for file in "$updates"/{applied,next,base}; do
+    [[ ! -e $file || (-f $file && -r $file) ]] ||
+      fail "file=$file cannot be read; let this user read it, or delete $updates to start the installed release"
+  done
+}
+
 last_line() {
   local line last=''
-  [[ -r $1 ]] || return 0
+  [[ -e $1 ]] || return 0
   while IFS= read -r line; do last=${line:-$last}; done <"$1"
   echo "$last"
 }
@@ -47,6 +56,7 @@ choose_release() {
     fail "directory=$updates is a link or belongs to another user; start the node as its owner, or delete it"
   # The launcher refuses a second node, which must not touch the files of the first.
   [[ -z $(running_pid) ]] || return 0
+  require_readable_updates
   start_base_release
   if [[ -e $updates/next ]]; then
     list=trying

@@ -76,6 +76,25 @@ class StartScriptTest {
                 .contains("is incomplete; delete " + root.resolve("node/updates"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"applied, false", "applied, true", "next, false", "base, true"})
+    void refusesAListOfUpdatesThatItCannotRead(String list, boolean hasNewPackage) throws Exception {
+        writeScripts("old");
+        write("my dist/lib/launcher-1.0.0.jar", "");
+        write("node/updates/base", root.resolve(hasNewPackage ? "old" : "my dist") + "\n1.0.0");
+        write("node/updates/" + list, "1.0.0-1");
+        String setup = "chmod -R a+rX .; chmod 0 node/updates/" + list + ";"
+                + " [ $EUID != 0 ] || { chown -R 65534 node; user='setpriv --reuid=65534 --clear-groups'; };";
+
+        assertThat(run(setup + " $user gregor start --home node"))
+                .hasSize(2)
+                .endsWith("status=1")
+                .first()
+                .asString()
+                .startsWith("gregor: file=" + root + "/node/updates/" + list + " cannot be read; ");
+        assertThat(root.resolve("node/updates/" + list)).exists();
+    }
+
     @Test
     void runsNoUpdateThatIsReachedThroughALink() throws Exception {
         write("elsewhere/applied", "0.10.0-7\n");
