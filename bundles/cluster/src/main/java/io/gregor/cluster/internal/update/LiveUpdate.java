@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Carries out a plan that needs no restart. Owned by the leading thread.
@@ -20,14 +21,17 @@ final class LiveUpdate {
     private final UpdateCalls calls;
     private final UpdatePlan plan;
     private final UpdateProgress progress;
+    private final NodeReadings readings;
 
     /** The nodes that were told to change, the latest first. */
     private final Deque<Integer> begun = new ArrayDeque<>();
 
-    LiveUpdate(UpdateCalls calls, UpdatePlan plan, UpdateProgress progress) {
+    LiveUpdate(UpdateCalls calls, UpdatePlan plan, UpdateProgress progress, Map<Integer, Answer> dryRuns) {
         this.calls = calls;
         this.plan = plan;
         this.progress = progress;
+        readings = new NodeReadings(calls, plan.members(), progress);
+        dryRuns.forEach(readings::expect);
     }
 
     Result run() {
@@ -48,13 +52,11 @@ final class LiveUpdate {
             others.forEach(this::change);
         } else if (!others.isEmpty()) {
             progress.say("measuring all nodes before the change");
-            NodeReadings readings = new NodeReadings(calls, members, progress);
             Watch watch = new Watch(
                     readings, members, plan.order().terms(), calls.host().time());
             for (int node : members.trialOrder(watch.measure())) {
                 if (others.contains(node)) {
                     change(node);
-                    readings.forget(node);
                     watch.skip();
                     watch.observe(node);
                 }
@@ -72,6 +74,7 @@ final class LiveUpdate {
             throw new IllegalArgumentException("node " + node + ": it runs version=" + answer.running()
                     + ", but its dry run had " + plan.target());
         }
+        readings.expect(node, answer);
     }
 
     /** Goes by what each node runs, because a node that has not answered may have updated all the same. */

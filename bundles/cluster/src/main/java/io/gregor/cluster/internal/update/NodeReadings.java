@@ -21,7 +21,17 @@ final class NodeReadings implements Watch.Nodes {
         this.progress = progress;
     }
 
-    /** Accepts that this node has just changed. */
+    /** From now on, the node must stay as it was when it gave this answer. */
+    void expect(int node, UpdateCall.Answer answer) {
+        marks.put(node, mark(answer));
+    }
+
+    private static String mark(UpdateCall.Answer answer) {
+        RestartCall.State state = answer.process();
+        return answer.last().id() + (state == null ? "" : state.process());
+    }
+
+    /** Accepts the node as the next reading finds it. */
     void forget(int node) {
         marks.remove(node);
     }
@@ -36,8 +46,7 @@ final class NodeReadings implements Watch.Nodes {
         Map<Integer, Watch.Reading> readings = new TreeMap<>();
         for (int node : members.ids()) {
             UpdateCall.Answer answer = calls.ask(node, UpdateCall.STATUS);
-            RestartCall.State state = answer.process();
-            String mark = answer.last().id() + (state == null ? "" : state.process());
+            String mark = mark(answer);
             if (!marks.computeIfAbsent(node, first -> mark).equals(mark)) {
                 throw UpdateCalls.lost(node);
             }

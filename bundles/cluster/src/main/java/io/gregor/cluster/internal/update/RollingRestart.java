@@ -164,7 +164,9 @@ final class RollingRestart {
     private void awaitReturn(int node) {
         progress.awaitNo(() -> obstacle(
                 node, Action.STATE, state -> state.process().equals(position.process()) ? "drains" : phase(state)));
-        String running = running(node);
+        UpdateCall.Answer returned = calls.ask(node, UpdateCall.STATUS);
+        readings.expect(node, returned);
+        String running = returned.running();
         giveLeaders(node);
         if (!wanted(node).isEmpty() && !running.equals(wanted(node))) {
             throw new IllegalArgumentException("node " + node + ": version=" + wanted(node) + " has not started, and "
@@ -177,7 +179,7 @@ final class RollingRestart {
         if (isMeasured && isCompared(node)) {
             calls.pause(Math.min(WARM_UP_MS, plan.order().terms().durationMs()));
             // A node without the release may have been down while this one waited.
-            position.turns().forEach(readings::forget);
+            position.turns().stream().skip(1).forEach(readings::forget);
             watch.skip();
             watch.observe(node);
         }

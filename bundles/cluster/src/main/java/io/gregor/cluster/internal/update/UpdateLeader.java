@@ -54,7 +54,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         }
         note(order, plan.before(), plan.target(), Journal.State.IN_PROGRESS, "in progress: " + plan.where());
         if (!plan.byRestart()) {
-            return noted(plan, new LiveUpdate(calls, plan, progress).run());
+            return noted(plan, new LiveUpdate(calls, plan, progress, survey.dryRuns).run());
         }
         List<Integer> turns = plan.needed().stream()
                 .sorted(Comparator.comparing(node -> node == plan.members().leader()))

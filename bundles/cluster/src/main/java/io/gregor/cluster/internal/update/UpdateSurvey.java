@@ -31,6 +31,9 @@ final class UpdateSurvey {
 
     final Map<Integer, String> before = new TreeMap<>();
 
+    /** What each node answered at the end of its dry run. */
+    final Map<Integer, Answer> dryRuns = new TreeMap<>();
+
     private final UpdateCalls calls;
     private final UpdateOrder order;
     private final UpdateProgress progress;
@@ -103,9 +106,9 @@ final class UpdateSurvey {
                 progress.say(node, "stays with " + running);
                 return;
             }
-            UpdateCall.Last dryRun = calls.take(
-                            node, order.step(order.distribution(), running, true, mayRestart), line -> {})
-                    .last();
+            Answer answer = calls.take(node, order.step(order.distribution(), running, true, mayRestart), line -> {});
+            dryRuns.put(node, answer);
+            UpdateCall.Last dryRun = answer.last();
             if (dryRun.done()) {
                 accept(node, running, dryRun);
             } else {

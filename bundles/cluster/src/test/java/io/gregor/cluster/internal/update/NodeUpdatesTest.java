@@ -18,10 +18,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeUpdatesTest {
     private static final String OLD = Machine.OLD;
@@ -96,6 +99,23 @@ class NodeUpdatesTest {
 
         assertThat(update(false)).startsWith("rolled back: node 2: it has restarted");
         assertThat(changes).containsExactly("2=0.1.1", "2=0.1.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"measuring all nodes, 3", "node 2: it runs 0.1.1, 2"})
+    void noticesARestartBetweenAStepAndTheNextReading(String moment, int node) {
+        Consumer<String> restarting = line -> {
+            if (line.startsWith(moment)) {
+                machine(node).state = new ClusterUpdateState();
+            }
+        };
+
+        assertThat(machine(1)
+                        .bundle()
+                        .apply(RELEASE, terms(Set.of(), false, false), ClusterUpdates.Restarts.REFUSED, restarting)
+                        .join()
+                        .text())
+                .startsWith("rolled back: node " + node + ": it has restarted");
     }
 
     @Test

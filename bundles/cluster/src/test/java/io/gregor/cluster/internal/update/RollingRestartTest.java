@@ -33,6 +33,7 @@ class RollingRestartTest {
     private final SimulatedCluster cluster = new SimulatedCluster();
     private final Map<Integer, Machine> machines = new TreeMap<>();
     private final List<String> starts = new ArrayList<>();
+    private final Map<String, Runnable> events = new TreeMap<>();
     private NodeUpdates leader;
     private long awayMs = 3_000;
 
@@ -126,6 +127,13 @@ class RollingRestartTest {
     }
 
     @Test
+    void releaseThatCrashesWhileItWarmsUpReachesOneNode() {
+        when("node 2: restarted with 0.1.1", () -> machine(2).restart("a crash"));
+        assertThat(update()).startsWith("rolled back: node 2: it has restarted");
+        assertThat(starts).containsExactly("2=0.1.1", "2=0.1.1", "2=0.1.0");
+    }
+
+    @Test
     void damagedFileRestartsNobody() throws IOException {
         Files.writeString(machine(1).file.file(), "{\"plan");
         leader.resume();
@@ -149,8 +157,22 @@ class RollingRestartTest {
         assertThat(update()).startsWith("refused").contains("node 3 runs version=0.1.0, which cannot restart itself");
     }
 
+    /** Runs the event at the first line of progress that begins so. */
+    private void when(String line, Runnable event) {
+        events.put(line, event);
+    }
+
+    private void hear(String line) {
+        cluster.progress.add(line);
+        events.keySet().stream()
+                .filter(line::startsWith)
+                .findFirst()
+                .map(events::remove)
+                .ifPresent(Runnable::run);
+    }
+
     private String update() {
-        return end(leader.apply(Machine.RELEASE, TERMS, Restarts.ALLOWED, cluster.progress::add));
+        return end(leader.apply(Machine.RELEASE, TERMS, Restarts.ALLOWED, this::hear));
     }
 
     private String end(CompletableFuture<Result> begun) {
@@ -159,7 +181,7 @@ class RollingRestartTest {
             cluster.pass(awayMs);
             leader = machine(1).bundle();
             leader.resume();
-            result = leader.follow(cluster.progress::add).join();
+            result = leader.follow(this::hear).join();
         }
         assertThat(machine(1).file.exists()).isFalse();
         assertThat(leader.isLeading()).isFalse();
