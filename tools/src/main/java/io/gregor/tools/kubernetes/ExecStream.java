@@ -33,10 +33,7 @@ final class ExecStream implements WebSocket.Listener {
     record Result(int status, String out, String errors) {
         /** The last line of the errors, or else of the output. */
         String reason() {
-            return (errors.isBlank() ? out : errors)
-                    .strip()
-                    .lines()
-                    .reduce("status=" + status, (earlier, later) -> later);
+            return LastLine.of(errors.isBlank() ? out : errors, "status=" + status);
         }
     }
 

@@ -23,12 +23,7 @@ record Pod(String name, JsonNode object) {
 
     /** The last line of a container that has failed. */
     String lastWords() {
-        return container()
-                .at("/lastState/terminated/message")
-                .asText()
-                .strip()
-                .lines()
-                .reduce("", (earlier, later) -> later);
+        return LastLine.of(container().at("/lastState/terminated/message").asText(), "");
     }
 
     /** Why it is not ready; empty if it is. */
