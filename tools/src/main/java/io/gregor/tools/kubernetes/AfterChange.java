@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apache.kafka.common.utils.Time;
 
 /**
  * Brings new values to one pod after the other: live if it can, else by deleting the pod when the cluster can spare it.
@@ -168,7 +167,7 @@ record AfterChange(Release release, long watchMs) {
     }
 
     private void watch(int id, Pod before) throws IOException, InterruptedException {
-        Time.SYSTEM.sleep(watchMs);
+        release.time().sleep(watchMs);
         Pod now = release.pod(id);
         if (!now.unready().isEmpty() || now.restarts() != before.restarts()) {
             throw failure(id, "it has not stayed ready");

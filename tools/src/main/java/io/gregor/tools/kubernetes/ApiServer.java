@@ -31,7 +31,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Calls Kubernetes as the pod's service account, in the pod's namespace. Immutable. */
-record ApiServer(HttpClient client, String address, String namespace) {
+record ApiServer(HttpClient client, String address, String namespace) implements Kubernetes {
     static final ObjectMapper JSON = new ObjectMapper();
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -60,27 +60,23 @@ record ApiServer(HttpClient client, String address, String namespace) {
                 Files.readString(ACCOUNT.resolve("namespace")).strip());
     }
 
-    /** Takes a path such as {@code pods/gregor-0}. Returns a missing node if there is no such object. */
-    JsonNode get(String path) throws IOException, InterruptedException {
+    @Override
+    public JsonNode get(String path) throws IOException, InterruptedException {
         return send("GET", path, null);
     }
 
-    /** Does nothing if an object of that name exists. */
-    void create(String kind, Map<String, Object> object) throws IOException, InterruptedException {
+    @Override
+    public void create(String kind, Map<String, Object> object) throws IOException, InterruptedException {
         send("POST", kind, object);
     }
 
-    /** Spares a later object of the same name. */
-    void delete(String path, String uid) throws IOException, InterruptedException {
+    @Override
+    public void delete(String path, String uid) throws IOException, InterruptedException {
         send("DELETE", path, Map.of("preconditions", Map.of("uid", uid)));
     }
 
-    void annotate(String path, String key, String value) throws IOException, InterruptedException {
-        patch(path, Map.of("metadata", Map.of("annotations", Map.of(key, value))));
-    }
-
-    /** A null removes its field. */
-    void patch(String path, Map<String, Object> fields) throws IOException, InterruptedException {
+    @Override
+    public void patch(String path, Map<String, Object> fields) throws IOException, InterruptedException {
         send("PATCH", path, fields);
     }
 
@@ -92,19 +88,23 @@ record ApiServer(HttpClient client, String address, String namespace) {
                 .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : JSON.writeValueAsString(body)))
                 .build();
         HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-        return switch (response.statusCode()) {
+        return read(method, path, response.statusCode(), response.body());
+    }
+
+    static JsonNode read(String method, String path, int status, String body) throws IOException {
+        return switch (status) {
             case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_CREATED, HttpURLConnection.HTTP_ACCEPTED ->
-                JSON.readTree(response.body());
+                JSON.readTree(body);
             case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_CONFLICT -> JSON.missingNode();
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
                 throw new IllegalStateException("the Job may not " + method + " " + path
                         + "; if Helm has timed out, repeat the upgrade with a longer --timeout");
-            default -> throw new IOException(method + " " + path + " has status=" + response.statusCode());
+            default -> throw new IOException(method + " " + path + " has status=" + status);
         };
     }
 
-    /** Runs a program in a node's container, and passes each piece of its output on. */
-    ExecStream.Result exec(String pod, List<String> command, Consumer<String> output)
+    @Override
+    public ExecStream.Result exec(String pod, List<String> command, Consumer<String> output)
             throws IOException, InterruptedException {
         String words = command.stream()
                 .map(word -> "&command=" + URLEncoder.encode(word, UTF_8))

@@ -11,7 +11,7 @@ import org.apache.kafka.common.utils.Time;
  *
  * @param name of the StatefulSet and the ConfigMap
  */
-record Release(ApiServer api, String name, int replicas, PrintStream out) {
+record Release(Kubernetes api, String name, int replicas, PrintStream out, Time time) {
     /** On the ConfigMap: {@code due} from before new nodes come until they have their share. */
     static final String BALANCE = "gregor-balance";
 
@@ -68,7 +68,7 @@ record Release(ApiServer api, String name, int replicas, PrintStream out) {
 
     /** Says each new obstacle. A call that does not get through is one too. The Job's deadline is the only limit. */
     void awaitNo(Obstacle obstacle) throws InterruptedException {
-        for (String shown = ""; ; Time.SYSTEM.sleep(POLL_MS)) {
+        for (String shown = ""; ; time.sleep(POLL_MS)) {
             String why;
             try {
                 why = obstacle.find();
