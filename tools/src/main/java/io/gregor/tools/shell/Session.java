@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Runs the commands of one {@code gregor shell}. Owned by the main thread. */
-record Session(NodeSocket node, PrintStream out, PrintStream err) {
+record Session(NodeSocket node, InputStream in, PrintStream out, PrintStream err) {
     private static final int MISUSED = 2;
     private static final int UNCONFIRMED = 3;
 
@@ -30,7 +31,7 @@ record Session(NodeSocket node, PrintStream out, PrintStream err) {
         if (isTerminal) {
             return Prompt.converse(this);
         }
-        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8));
         int status = 0;
         for (String line = lines.readLine(); line != null && !isExit(line); line = lines.readLine()) {
             if (!line.isBlank()) {
@@ -43,7 +44,7 @@ record Session(NodeSocket node, PrintStream out, PrintStream err) {
     private int confirm(List<String> arguments) throws IOException {
         err.print("go on? [y/N] ");
         err.flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        String answer = new BufferedReader(new InputStreamReader(in, UTF_8)).readLine();
         if (answer == null || !answer.strip().matches("(?i)y|yes")) {
             return UNCONFIRMED;
         }

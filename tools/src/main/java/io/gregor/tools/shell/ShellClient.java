@@ -19,7 +19,7 @@ public final class ShellClient {
         Path home = Path.of(System.getProperty("gregor.home", "."));
         NodeSocket node = NodeSocket.of(home);
         PrintStream err = new PrintStream(System.err, true, UTF_8);
-        Session session = new Session(node, new PrintStream(System.out, true, UTF_8), err);
+        Session session = new Session(node, System.in, new PrintStream(System.out, true, UTF_8), err);
         int status = 1;
         try {
             status = session.run(List.of(args), Boolean.getBoolean("gregor.shell.terminal"));

@@ -1,0 +1,88 @@
+package io.gregor.tools.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Talks to a node that wants {@code --yes} for every command. */
+class SessionTest {
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    private NodeSocket node;
+    private ServerSocketChannel server;
+
+    @BeforeEach
+    void listen(@TempDir Path home) throws IOException {
+        node = new NodeSocket(home.resolve("shell"));
+        server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(node.path()));
+        new Thread(this::serve, "node").start();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"y\n", "Y\n", " yes \r\n"})
+    void yesRepeatsTheLineWithTheOption(String typed) throws IOException {
+        assertThat(run(true, typed, "cluster:restart")).isZero();
+        assertThat(requests).containsExactly("|cluster:restart", "|cluster:restart --yes");
+        assertThat(screen.toString(UTF_8)).isEqualTo("warning\ngo on? [y/N] done\n");
+    }
+
+    @Test
+    void yesKeepsSeveralWordsApart() throws IOException {
+        assertThat(run(true, "y\n", "update:apply", "/my release")).isZero();
+        assertThat(requests).endsWith("|update:apply|/my release|--yes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "n\n", "yesterday\n", "\ny\n"})
+    void anyOtherAnswerMeansNo(String typed) throws IOException {
+        assertThat(run(true, typed, "cluster:restart")).isEqualTo(3);
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void asksNothingWithoutATerminal() throws IOException {
+        assertThat(run(false, "y\n", "cluster:restart")).isEqualTo(3);
+        assertThat(screen.toString(UTF_8)).isEqualTo("warning\n");
+    }
+
+    private int run(boolean isTerminal, String typed, String... arguments) throws IOException {
+        PrintStream out = new PrintStream(screen, true, UTF_8);
+        return new Session(node, new ByteArrayInputStream(typed.getBytes(UTF_8)), out, out)
+                .run(List.of(arguments), isTerminal);
+    }
+
+    private void serve() {
+        while (server.isOpen()) {
+            try (SocketChannel client = server.accept()) {
+                String request = new String(Channels.newInputStream(client).readAllBytes(), UTF_8);
+                requests.add(request.replace('\0', '|'));
+                client.write(UTF_8.encode(request.endsWith("--yes") ? "\0done\n\0" + "0" : "\0warning\n\0" + "3"));
+            } catch (IOException closed) {
+                return;
+            }
+        }
+    }
+}
