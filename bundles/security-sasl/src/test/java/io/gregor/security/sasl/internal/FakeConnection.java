@@ -2,6 +2,8 @@ package io.gregor.security.sasl.internal;
 
 import io.gregor.api.security.SecuredConnection;
 import io.gregor.testing.Fake;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection whose handshake tasks the test runs. Owned by the test thread. */
 final class FakeConnection implements SecuredConnection {
+    /** As behind a proxy, it is not the peer of the socket. */
+    static final InetAddress CLIENT = new InetSocketAddress("192.0.2.7", 0).getAddress();
+
     private @Nullable ClientInformation software;
     private @Nullable Runnable task;
     private boolean hasVersionsHandler = true;
@@ -18,6 +23,11 @@ final class FakeConnection implements SecuredConnection {
     @Override
     public String id() {
         return "connection";
+    }
+
+    @Override
+    public InetAddress clientAddress() {
+        return CLIENT;
     }
 
     @Override

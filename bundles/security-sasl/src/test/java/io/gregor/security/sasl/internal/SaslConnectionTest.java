@@ -25,6 +25,9 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.SaslAuthenticateRequest;
 import org.apache.kafka.common.requests.SaslHandshakeRequest;
+import org.apache.kafka.common.security.auth.AuthenticationContext;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,32 @@ class SaslConnectionTest {
 
         assertThat(sasl.complete()).isTrue();
         narrow.close();
+    }
+
+    @Test
+    void principalBuilderSeesTheClientBehindAProxy() throws IOException {
+        ListenerSasl custom = TestListener.plain("principal.builder.class", ByAddress.class);
+        sasl = custom.open(client.layer(), connection);
+        send(handshake("PLAIN", (short) 1));
+        send(token("alice", "alice-secret"));
+
+        advance();
+
+        assertThat(sasl.principal().getName()).isEqualTo(FakeConnection.CLIENT.getHostAddress());
+        custom.close();
+    }
+
+    /** Names a client after its address. */
+    public static final class ByAddress extends DefaultKafkaPrincipalBuilder {
+        public ByAddress() {
+            super(null, null);
+        }
+
+        @Override
+        public KafkaPrincipal build(AuthenticationContext context) {
+            return new KafkaPrincipal(
+                    KafkaPrincipal.USER_TYPE, context.clientAddress().getHostAddress());
+        }
     }
 
     @Test
