@@ -61,15 +61,22 @@ record AfterChange(Release release, long watchMs) {
     /** The new values may be their cure, and the others wait for them. A node that has not begun to serve is no loss. */
     private void replaceBrokenPods(String revision) throws IOException, InterruptedException {
         for (int id = 0; id < release.replicas(); id++) {
-            Pod pod = release.pod(id);
-            if (!pod.uid().isEmpty()
-                    && !pod.unready().isEmpty()
-                    && !pod.revision().equals(revision)
-                    && (!pod.isRunning()
-                            || release.run(id, "gregor status").out().startsWith("starting"))) {
-                delete(pod, "it does not serve, and its template has changed");
-            }
+            int node = id;
+            release.awaitNo(() -> replaceIfBroken(node, revision));
         }
+    }
+
+    /** Returns why it cannot tell yet. A node without a shell soon opens it, or ends. */
+    private String replaceIfBroken(int id, String revision) throws IOException, InterruptedException {
+        Pod pod = release.pod(id);
+        if (pod.uid().isEmpty() || pod.unready().isEmpty() || pod.revision().equals(revision)) {
+            return "";
+        }
+        String state = pod.isRunning() ? release.run(id, "gregor status").out() : "";
+        if (!pod.isRunning() || state.startsWith("starting:")) {
+            delete(pod, "it does not serve, and its template has changed");
+        }
+        return state.startsWith("starting or stopping") ? "pod=" + pod.name() + " starts or stops" : "";
     }
 
     private void change(int id, String revision, String checksum) throws IOException, InterruptedException {
@@ -80,8 +87,15 @@ record AfterChange(Release release, long watchMs) {
             awaitReady(id);
             reload(id, checksum);
         }
-        ExecStream.Result plugins = release.run(id, "gregor shell plugin:list -o json");
-        for (JsonNode plugin : ApiServer.JSON.readTree(plugins.out()).findParents("state")) {
+        release.awaitNo(() -> {
+            checkPlugins(id);
+            return "";
+        });
+    }
+
+    private void checkPlugins(int id) throws IOException, InterruptedException {
+        String plugins = release.output(id, "gregor shell plugin:list -o json");
+        for (JsonNode plugin : ApiServer.JSON.readTree(plugins).findParents("state")) {
             if (plugin.path("state").asText().equals("broken")) {
                 throw failure(
                         id,
@@ -138,16 +152,28 @@ record AfterChange(Release release, long watchMs) {
         say(old, "restarted, and in sync");
     }
 
-    /** A node of release 0.1 lacks the option, so the readiness of the others must do. */
     private String needed(int id) throws IOException, InterruptedException {
         String others = release.unreadyBeside(id);
         if (!others.isEmpty() || !release.pod(id).isRunning()) {
             return others;
         }
         ExecStream.Result check = release.run(id, "gregor drain --when-safe --dry-run");
-        return check.status() == 0 || check.status() == MISUSED
-                ? ""
-                : "node " + id + " cannot be spared: " + check.reason();
+        if (check.status() == MISUSED && check.reason().contains("--when-safe")) {
+            return neededByOlderRelease(id);
+        }
+        return check.status() == 0 ? "" : "node " + id + " cannot be spared: " + check.reason();
+    }
+
+    /**
+     * Release 0.1 counts the harm of a stop, but also that which no waiting avoids. It does not describe the quorum, so
+     * there the readiness of the others must do.
+     */
+    private String neededByOlderRelease(int id) throws IOException, InterruptedException {
+        boolean canBeSpared = release.output(id, "gregor drain --dry-run").contains("goOffline=0 goUnderMinIsr=0")
+                || release.output(id, "gregor shell replica:list --problems")
+                        .lines()
+                        .anyMatch("(none)"::equals);
+        return canBeSpared ? "" : "node " + id + " cannot be spared while replica:list --problems shows partitions";
     }
 
     private void delete(Pod pod, String reason) throws IOException, InterruptedException {

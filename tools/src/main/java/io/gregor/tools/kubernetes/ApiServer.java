@@ -92,14 +92,24 @@ record ApiServer(HttpClient client, String address, String namespace) implements
     }
 
     static JsonNode read(String method, String path, int status, String body) throws IOException {
+        if (hasNothingToDo(method, status)) {
+            return JSON.missingNode();
+        }
         return switch (status) {
             case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_CREATED, HttpURLConnection.HTTP_ACCEPTED ->
                 JSON.readTree(body);
-            case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_CONFLICT -> JSON.missingNode();
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
                 throw new IllegalStateException("the Job may not " + method + " " + path
                         + "; if Helm has timed out, repeat the upgrade with a longer --timeout");
             default -> throw new IOException(method + " " + path + " has status=" + status);
+        };
+    }
+
+    private static boolean hasNothingToDo(String method, int status) {
+        return switch (status) {
+            case HttpURLConnection.HTTP_NOT_FOUND -> !method.equals("POST");
+            case HttpURLConnection.HTTP_CONFLICT -> method.equals("POST") || method.equals("DELETE");
+            default -> false;
         };
     }
 

@@ -60,11 +60,8 @@ record BeforeChange(Release release, String controllers) {
                     + " and balance among the shippedPlugins");
         }
         release.awaitNo(() -> release.unreadyBeside(-1));
-        ExecStream.Result brokers = release.run(0, "gregor shell node:list -o json");
-        if (brokers.status() != 0) {
-            throw new IOException(brokers.reason());
-        }
-        List<Integer> registered = ApiServer.JSON.readTree(brokers.out()).findValues("node").stream()
+        String brokers = release.output(0, "gregor shell node:list -o json");
+        List<Integer> registered = ApiServer.JSON.readTree(brokers).findValues("node").stream()
                 .map(JsonNode::asInt)
                 .toList();
         if (!registered.contains(0)) {

@@ -39,6 +39,15 @@ record Release(Kubernetes api, String name, int replicas, PrintStream out, Time 
         return api.exec(name + "-" + id, List.of(command.split(" ", -1)), text -> {});
     }
 
+    /** Like {@link #run}, and returns the output. A failure counts as a call that does not get through. */
+    String output(int id, String command) throws IOException, InterruptedException {
+        ExecStream.Result result = run(id, command);
+        if (result.status() != 0) {
+            throw new IOException("pod=" + name + "-" + id + ": " + command + " fails: " + result.reason());
+        }
+        return result.out();
+    }
+
     /** Has a ready node carry out an order of the plugin {@code balance}, after the one under way. */
     void order(String command) throws IOException, InterruptedException {
         for (int id = 0; id < replicas; id++) {

@@ -1,0 +1,98 @@
+package io.gregor.tools.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.testing.ManualTime;
+import io.gregor.tools.kubernetes.ExecStream.Result;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AfterChangeTest {
+    private static final String SAFE = "gregor drain --when-safe --dry-run";
+    private static final String COUNTS = "gregor drain --dry-run";
+    private static final String PROBLEMS = "gregor shell replica:list --problems";
+    private static final String PLUGINS = "gregor shell plugin:list -o json";
+    private static final String STATUS = "gregor status";
+    private static final Result LACKING = new Result(2, "", "unknown option=--when-safe, type node:drain [--dry-run]");
+    private static final Result NO_SHELL = new Result(150, "starting or stopping: its shell is not open (pid=1)", "");
+    private static final Result NO_ANSWER = new Result(1, "", "gregor: no node answers");
+
+    private final OutdatedPod pod = new OutdatedPod();
+
+    @BeforeEach
+    void beHealthy() {
+        pod.answer(SAFE, printed("the cluster can spare this node"));
+        pod.answer(PLUGINS, printed("[]"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void keepsThePodWhileItsCheckFails(int status) throws Exception {
+        pod.answer(SAFE, new Result(status, "", "some fault"), printed(""));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, SAFE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"goOffline=1 goUnderMinIsr=0", "goOffline=0 goUnderMinIsr=10"})
+    void olderNodeWhoseStopHarmsWaitsUntilAllReplicasAreInSync(String harm) throws Exception {
+        pod.answer(SAFE, LACKING, LACKING);
+        pod.answer(COUNTS, counted(harm), counted(harm));
+        pod.answer(
+                PROBLEMS,
+                printed("PARTITION  STATE\norders-0   under-replicated"),
+                printed("PARTITION  STATE\n(none)"));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, COUNTS, PROBLEMS, SAFE, COUNTS, PROBLEMS);
+    }
+
+    @Test
+    void olderNodeGoesOnceItSaysThatItsStopHarmsNothing() throws Exception {
+        pod.answer(SAFE, new Result(2, "", "gregor: the running release lacks --when-safe"), LACKING);
+        pod.answer(COUNTS, NO_ANSWER, counted("goOffline=0 goUnderMinIsr=0"));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, COUNTS, SAFE, COUNTS);
+    }
+
+    @Test
+    void asksForThePluginsUntilTheNodeAnswers() {
+        pod.answer(PLUGINS, NO_ANSWER, printed("[{\"name\": \"audit\", \"state\": \"broken\"}]"));
+        assertThatThrownBy(this::run).hasMessageContaining("plugin=audit is broken");
+    }
+
+    @Test
+    void podWithoutAShellIsCheckedIfItTurnsOutToServe() throws Exception {
+        pod.isReady = false;
+        pod.answer(STATUS, NO_SHELL, new Result(150, "catching up: replicas are not in sync yet", ""));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(STATUS, STATUS, SAFE);
+    }
+
+    @Test
+    void podWithoutAShellGoesUncheckedIfItTurnsOutToStart() throws Exception {
+        pod.isReady = false;
+        pod.answer(STATUS, NO_SHELL, new Result(150, "starting: the broker takes no requests yet", ""));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(STATUS, STATUS);
+    }
+
+    private static Result counted(String harm) {
+        return printed("dry run, nothing was changed: leads=3 " + harm);
+    }
+
+    private static Result printed(String text) {
+        return new Result(0, text + "\n", "");
+    }
+
+    private void run() throws IOException, InterruptedException {
+        PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        new AfterChange(new Release(pod, "gregor", 1, out, new ManualTime()), 1_000).run();
+    }
+}

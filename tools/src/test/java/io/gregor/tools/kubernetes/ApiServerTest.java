@@ -1,0 +1,25 @@
+package io.gregor.tools.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ApiServerTest {
+    @ParameterizedTest
+    @CsvSource({"GET, 404", "PATCH, 404", "DELETE, 404", "DELETE, 409", "POST, 409"})
+    void acceptsThatThereIsNothingToDo(String method, int status) throws IOException {
+        assertThat(ApiServer.read(method, "pods/a", status, "{}").isMissingNode())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PATCH, 409", "GET, 409", "POST, 404", "PATCH, 500"})
+    void reportsACallThatHasNotDoneItsWork(String method, int status) {
+        assertThatThrownBy(() -> ApiServer.read(method, "pods/a", status, "{}"))
+                .isInstanceOf(IOException.class)
+                .hasMessage(method + " pods/a has status=" + status);
+    }
+}
