@@ -34,6 +34,9 @@ public interface Updates {
     /** Goes back to {@link Status#previous}. */
     Run undo(Order order);
 
+    /** Takes back what an order {@link Order#isByRestart} has stored, if anything. Fails if it cannot. */
+    CompletableFuture<Void> unstage();
+
     /**
      * Who wants an update, and how. Immutable.
      *

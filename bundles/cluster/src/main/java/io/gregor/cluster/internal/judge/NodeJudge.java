@@ -48,13 +48,12 @@ final class NodeJudge {
 
     private record Comparison(ApiTraffic now, ApiTraffic before, ApiTraffic othersNow, ApiTraffic othersBefore) {}
 
-    /** Takes the history so far as the time before the change. */
-    NodeJudge(int node, RolloutTerms terms, TrafficHistory history) {
+    NodeJudge(int node, RolloutTerms terms, TrafficHistory history, Watch.Baseline baseline) {
         this.node = node;
         this.terms = terms;
         this.history = history;
-        this.before = history.last(history.slices());
-        this.slicesBefore = history.slices();
+        this.before = baseline.traffic();
+        this.slicesBefore = baseline.slices();
     }
 
     /** Judges the newest slice beside these nodes. Returns how the node does worse; empty if it does not. */

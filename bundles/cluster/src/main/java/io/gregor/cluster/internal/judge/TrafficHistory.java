@@ -28,7 +28,14 @@ final class TrafficHistory {
 
     /** Begins the next slice at these counters, which may have started again from 0. */
     void skipTo(Map<Integer, Traffic> now) {
+        if (totals.isEmpty()) {
+            add(now);
+        }
         counters = now;
+    }
+
+    Watch.Baseline baseline() {
+        return new Watch.Baseline(last(slices()), slices());
     }
 
     int slices() {

@@ -51,6 +51,9 @@ public final class Watch {
      */
     public record Reading(Traffic traffic, long uses, String hidden) {}
 
+    /** The traffic of each node in the slices before a change. Immutable. */
+    public record Baseline(Map<Integer, Traffic> traffic, int slices) {}
+
     public Watch(Nodes nodes, RolloutNodes members, RolloutTerms terms, Time time) {
         this.nodes = nodes;
         this.members = members;
@@ -69,6 +72,11 @@ public final class Watch {
         return node -> before.getOrDefault(node, Traffic.NONE).ofClients().requests() >= busy;
     }
 
+    /** What has been measured so far. */
+    public Baseline baseline() {
+        return history.baseline();
+    }
+
     /** Leaves out what has happened since the last slice. */
     public void skip() {
         history.skipTo(traffic(nodes.read()));
@@ -76,10 +84,14 @@ public final class Watch {
 
     /** Returns when this node, which has just got the change, has passed. */
     public void observe(int node) {
-        boolean isFirst = judges.isEmpty();
+        observe(node, baseline(), judges.isEmpty());
+    }
+
+    /** The same for a change that an earlier watch may have begun. Its first node is watched longer, and needs traffic. */
+    public void observe(int node, Baseline baseline, boolean isFirst) {
         long durationMs = isFirst ? terms.durationMs() : Math.min(terms.durationMs(), LATER_NODE_MS);
         long neededUses = isFirst && !terms.allowsIdle() ? MIN_USES : 0;
-        NodeJudge judge = new NodeJudge(node, terms, history);
+        NodeJudge judge = new NodeJudge(node, terms, history, baseline);
         judges.put(node, judge);
         long startMs = time.hiResClockMs();
         nodes.say(node, "on trial for " + seconds(durationMs));

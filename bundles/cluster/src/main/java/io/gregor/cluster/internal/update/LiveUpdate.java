@@ -30,7 +30,7 @@ final class LiveUpdate {
         this.calls = calls;
         this.plan = plan;
         this.progress = progress;
-        readings = new NodeReadings(calls, plan.members(), progress);
+        readings = new NodeReadings(calls, plan.members(), progress, () -> {});
         dryRuns.forEach(readings::expect);
     }
 

@@ -11,14 +11,16 @@ final class NodeReadings implements Watch.Nodes {
     private final UpdateCalls calls;
     private final RolloutNodes members;
     private final UpdateProgress progress;
+    private final Runnable eachSlice;
 
     /** The process and the last step of each node. With another, its counters have begun again. */
     private final Map<Integer, String> marks = new HashMap<>();
 
-    NodeReadings(UpdateCalls calls, RolloutNodes members, UpdateProgress progress) {
+    NodeReadings(UpdateCalls calls, RolloutNodes members, UpdateProgress progress, Runnable eachSlice) {
         this.calls = calls;
         this.members = members;
         this.progress = progress;
+        this.eachSlice = eachSlice;
     }
 
     /** From now on, the node must stay as it was when it gave this answer. */
@@ -39,6 +41,7 @@ final class NodeReadings implements Watch.Nodes {
     @Override
     public void pause() {
         calls.pause(Watch.SLICE_MS);
+        eachSlice.run();
     }
 
     @Override

@@ -155,14 +155,15 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
         Updates updates = services.find(Updates.class);
         Updates.Status status = updates.status();
         Updates.Release previous = status.previous();
-        return CompletableFuture.completedFuture(JsonPayload.write(new Answer(
+        byte[] answer = JsonPayload.write(new Answer(
                 status.running().version(),
                 previous == null ? "" : previous.version(),
                 state.isLeading().get(),
                 updates.progress(),
                 last,
                 Traffic.of(host.totals()),
-                Objects.requireNonNullElse(call.restart(), RestartCall.STATE).answer(process))));
+                Objects.requireNonNullElse(call.restart(), RestartCall.STATE).answer(process)));
+        return call.unstage() ? updates.unstage().thenApply(done -> answer) : CompletableFuture.completedFuture(answer);
     }
 
     private synchronized Last begin(UpdateCall.Step step) {

@@ -11,9 +11,12 @@ import io.gregor.internal.rollout.ClusterUpdates.Result;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +26,8 @@ import java.util.stream.Stream;
  *  all others are ready ──▶ release stored ──▶ can be spared ──▶ ended ──▶ in sync ──▶ leads again ──▶ compared
  * </pre>
  *
- * <p>This node is last and is not compared, because its restart loses the measurements. The {@link RestartFile} has the
- * rest. Going back takes the same steps with the previous release.
+ * <p>This node is last, is not compared, and goes on from the {@link RestartFile}.
+ * Going back takes the same steps with the previous release.
  */
 final class RollingRestart {
     /** For clients to come back and for the compiler, before a node is compared. */
@@ -33,12 +36,18 @@ final class RollingRestart {
     /** Nobody expects restarts from a node that was away for longer. */
     private static final long RESUME_LIMIT_MS = 3_600_000;
 
+    private static final long RENEW_MS = 60_000;
+
     private final UpdateCalls calls;
     private final UpdatePlan plan;
     private final UpdateProgress progress;
     private final RestartFile file;
     private final NodeReadings readings;
     private final Watch watch;
+
+    /** The nodes that may have stored a release, and are not known to restart. */
+    private final Set<Integer> staged = new TreeSet<>();
+
     private Position position;
     private boolean isMeasured;
 
@@ -48,12 +57,15 @@ final class RollingRestart {
         this.progress = progress;
         this.file = file;
         plan = position.plan();
-        readings = new NodeReadings(calls, plan.members(), progress);
+        readings = new NodeReadings(calls, plan.members(), progress, this::stayPresent);
         watch = new Watch(
                 readings, plan.members(), plan.order().terms(), calls.host().time());
     }
 
     Result run() {
+        if (!position.process().isEmpty() && plan.order().kind() != Kind.RESTART) {
+            staged.add(position.turns().get(0));
+        }
         if (nowMs() - position.writtenMs() > RESUME_LIMIT_MS) {
             return UpdatePlan.incomplete("the leading node was away for more than an hour");
         }
@@ -73,6 +85,21 @@ final class RollingRestart {
             }
         }
         return isGoingBack() ? UpdatePlan.rolledBack(position.failure()) : plan.done();
+    }
+
+    /** Keeps a later start from trying a release that nobody watches. Adds to the result where that fails. */
+    Result unstage(Result result) {
+        StringBuilder text = new StringBuilder(result.text());
+        for (int node : staged) {
+            try {
+                calls.ask(node, UpdateCall.UNSTAGE);
+            } catch (RuntimeException fault) {
+                text.append(
+                        "; node " + node + " may try another release at its next start, so delete its updates/next: "
+                                + CallFaults.reason(fault));
+            }
+        }
+        return new Result(result.end(), text.toString());
     }
 
     /** The node whose turn it was comes first, since it may be the one that harms. */
@@ -109,9 +136,13 @@ final class RollingRestart {
     }
 
     /** Each node first gets the leaders that it will have after its restart, or its traffic would differ for that reason. */
-    private void measure() {
-        progress.awaitNo(() -> unready(plan.members().ids().stream()));
+    private void settle() {
+        awaitNo(() -> unready(plan.members().ids().stream()));
         plan.members().ids().forEach(this::giveLeaders);
+    }
+
+    private void measure() {
+        settle();
         progress.say("measuring all nodes before the change");
         List<Integer> turns = plan.members().trialOrder(watch.measure()).stream()
                 .filter(position.turns()::contains)
@@ -123,16 +154,16 @@ final class RollingRestart {
 
     /** Returns false if the node has the wanted release already. */
     private boolean prepare(int node) {
-        progress.awaitNo(() -> obstacle(node, Action.STATE, state -> ""));
+        awaitNo(() -> obstacle(node, Action.STATE, state -> ""));
         String running = running(node);
         if (running.equals(wanted(node))) {
             return false;
         }
-        progress.awaitNo(
-                () -> unready(plan.members().ids().stream().filter(other -> other != node && !isSuspect(other))));
-        progress.awaitNo(() -> obstacle(node, Action.OBSTACLES, RollingRestart::needed));
+        awaitNo(() -> unready(plan.members().ids().stream().filter(other -> other != node && !isSuspect(other))));
+        awaitNo(() -> obstacle(node, Action.OBSTACLES, RollingRestart::needed));
         String process = ask(node, Action.STATE).process();
         if (plan.order().kind() != Kind.RESTART) {
+            staged.add(node);
             calls.require(
                     node,
                     plan.order().step(isGoingBack() ? "" : plan.order().distribution(), running, false, true),
@@ -150,10 +181,11 @@ final class RollingRestart {
     /** Returns false if the process has ended before. */
     private boolean end(int node) {
         AtomicBoolean isSame = new AtomicBoolean();
-        progress.awaitNo(() -> obstacle(node, Action.RESTART, state -> {
+        awaitNo(() -> obstacle(node, Action.RESTART, state -> {
             isSame.set(state.process().equals(position.process()));
             return isSame.get() ? needed(state) : "";
         }));
+        staged.remove(node);
         return isSame.get();
     }
 
@@ -162,7 +194,7 @@ final class RollingRestart {
     }
 
     private void awaitReturn(int node) {
-        progress.awaitNo(() -> obstacle(
+        awaitNo(() -> obstacle(
                 node, Action.STATE, state -> state.process().equals(position.process()) ? "drains" : phase(state)));
         UpdateCall.Answer returned = calls.ask(node, UpdateCall.STATUS);
         readings.expect(node, returned);
@@ -176,12 +208,18 @@ final class RollingRestart {
     }
 
     private void compare(int node) {
-        if (isMeasured && isCompared(node)) {
+        Watch.Baseline baseline = position.baseline();
+        if (baseline != null && isCompared(node)) {
+            if (!isMeasured) {
+                settle();
+            }
             calls.pause(Math.min(WARM_UP_MS, plan.order().terms().durationMs()));
             // A node without the release may have been down while this one waited.
             position.turns().stream().skip(1).forEach(readings::forget);
             watch.skip();
-            watch.observe(node);
+            watch.observe(
+                    node, baseline, position.turns().size() == plan.needed().size());
+            isMeasured = true;
         }
     }
 
@@ -234,8 +272,28 @@ final class RollingRestart {
         return !position.failure().isEmpty();
     }
 
+    private void awaitNo(Supplier<String> obstacle) {
+        progress.awaitNo(() -> {
+            stayPresent();
+            return obstacle.get();
+        });
+    }
+
+    /** Renews the file, so that its age is the time that this node was away. After a stop, the file is its successor's. */
+    private void stayPresent() {
+        if (file.exists()) {
+            progress.checkAbort();
+            if (nowMs() - position.writtenMs() >= RENEW_MS) {
+                store(position.at(nowMs()));
+            }
+        }
+    }
+
     private void store(List<Integer> turns, String process, String failure) {
-        Position next = new Position(plan, turns, process, failure, nowMs());
+        store(new Position(plan, turns, process, failure, nowMs(), isMeasured ? watch.baseline() : null));
+    }
+
+    private void store(Position next) {
         file.write(next);
         position = next;
     }

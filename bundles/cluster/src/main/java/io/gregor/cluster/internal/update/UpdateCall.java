@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks a node where it stands with updates, and may begin one. It never waits for the update, which can replace the
  * bundles that carry the call. Immutable.
+ *
+ * @param unstage whether the node drops a release that it has stored for its next start
  */
-record UpdateCall(@Nullable Step begin, @Nullable RestartCall restart) {
-    static final UpdateCall STATUS = new UpdateCall(null, null);
+record UpdateCall(@Nullable Step begin, @Nullable RestartCall restart, boolean unstage) {
+    static final UpdateCall STATUS = new UpdateCall(null, null, false);
+    static final UpdateCall UNSTAGE = new UpdateCall(null, null, true);
 
     /**
      * An update, an undo or a dry run of one node. Immutable.

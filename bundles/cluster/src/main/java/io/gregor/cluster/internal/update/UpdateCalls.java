@@ -29,7 +29,7 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
 
     RestartCall.State send(int node, RestartCall call) {
         return Objects.requireNonNull(
-                send(node, new UpdateCall(null, call)).join().process());
+                send(node, new UpdateCall(null, call, false)).join().process());
     }
 
     Answer ask(int node, UpdateCall call) {
@@ -38,7 +38,7 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
 
     /** Has the node take a step, and returns its answer once that is over. */
     Answer take(int node, UpdateCall.Step step, Consumer<String> progress) {
-        Answer answer = settle(node, ask(node, new UpdateCall(step, null)), progress);
+        Answer answer = settle(node, ask(node, new UpdateCall(step, null, false)), progress);
         if (!answer.last().id().equals(step.id())) {
             throw lost(node);
         }

@@ -59,7 +59,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         List<Integer> turns = plan.needed().stream()
                 .sorted(Comparator.comparing(node -> node == plan.members().leader()))
                 .toList();
-        return roll(new Position(plan, turns, "", "", calls.host().time().milliseconds()));
+        return roll(new Position(plan, turns, "", "", calls.host().time().milliseconds(), null));
     }
 
     /** Goes on with the restarts in the file. */
@@ -76,9 +76,10 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
     }
 
     private Result roll(Position position) {
+        RollingRestart restart = new RollingRestart(calls, position, progress, file);
         Result result;
         try {
-            result = new RollingRestart(calls, position, progress, file).run();
+            result = restart.run();
         } catch (RuntimeException fault) {
             result = UpdatePlan.incomplete(CallFaults.reason(fault));
         }
@@ -86,7 +87,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
             return new Result(End.RESTARTING, "this node stops, and goes on when it has started");
         }
         file.delete();
-        return noted(position.plan(), result);
+        return noted(position.plan(), restart.unstage(result));
     }
 
     private boolean warn(UpdatePlan plan) {

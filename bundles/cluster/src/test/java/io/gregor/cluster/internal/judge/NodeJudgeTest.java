@@ -100,7 +100,7 @@ class NodeJudgeTest {
         TrafficHistory history = new TrafficHistory();
         history.add(Map.of(1, Traffic.NONE, 2, Traffic.NONE));
         history.add(Map.of(1, total("OffsetCommit", 0, 0), 2, total("Produce", 0, 0)));
-        NodeJudge judge = new NodeJudge(1, SimulatedCluster.terms(Set.of(), false, false), history);
+        NodeJudge judge = new NodeJudge(1, SimulatedCluster.terms(Set.of(), false, false), history, history.baseline());
         Optional<String> symptom = Optional.empty();
         for (long slices = 1; slices <= 5; slices++) {
             history.add(Map.of(1, total("OffsetCommit", slices, 40), 2, total("Produce", slices, otherMs)));

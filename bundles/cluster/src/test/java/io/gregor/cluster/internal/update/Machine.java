@@ -30,6 +30,7 @@ final class Machine implements Updates, NodeServices, NodeProcess {
     final SimulatedCluster.Node node;
     ClusterUpdateState state = new ClusterUpdateState();
     String running = OLD;
+    String staged = "";
     String offered = NEW;
     boolean isBroken;
     boolean isReplacing;
@@ -38,7 +39,6 @@ final class Machine implements Updates, NodeServices, NodeProcess {
 
     private final SimulatedCluster cluster;
     private final List<String> changes;
-    private String staged = "";
     private int starts;
 
     Machine(SimulatedCluster cluster, SimulatedCluster.Node node, List<String> changes, Path homes) {
@@ -89,6 +89,12 @@ final class Machine implements Updates, NodeServices, NodeProcess {
     @Override
     public Run undo(Order order) {
         return run(OLD, order);
+    }
+
+    @Override
+    public CompletableFuture<Void> unstage() {
+        staged = "";
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override

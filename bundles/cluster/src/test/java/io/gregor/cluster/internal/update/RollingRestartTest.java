@@ -134,6 +134,78 @@ class RollingRestartTest {
     }
 
     @Test
+    void hoursOfWaitingToBeSparedAreNoAbsence() {
+        when("node 1: stored", () -> machine(1).obstacles = List.of("min ISR"));
+        cluster.after(5_000_000, () -> machine(1).obstacles = List.of());
+        assertThat(update()).startsWith("updated");
+    }
+
+    @Test
+    void goesOnAfterAStopThatFollowsHoursOfWaitingForAnotherNode() {
+        machine(3).obstacles = List.of("min ISR");
+        cluster.after(5_000_000, leader::stop);
+        cluster.after(5_100_000, () -> machine(3).obstacles = List.of());
+        assertThat(update()).startsWith("updated");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void abortTakesAStoredReleaseBack(int node) {
+        when("node " + node + ": stored", leader::abort);
+        assertThat(update()).startsWith("incomplete: ended by update:abort");
+        assertThat(machine(node).staged).isEmpty();
+    }
+
+    @Test
+    void abortNamesANodeThatKeepsItsStoredRelease() {
+        when("node 2: stored", () -> cluster.node(2).isCutOff = true);
+        cluster.after(100_000, leader::abort);
+        assertThat(update()).contains("node 2 may try another release at its next start, so delete its updates/next");
+    }
+
+    @Test
+    void leadingNodeThatWasLongAwayTakesAStoredReleaseBack() {
+        when("node 2: stored", leader::stop);
+        awayMs = 4_000_000;
+        assertThat(update()).startsWith("incomplete: the leading node was away");
+        assertThat(machine(2).staged).isEmpty();
+    }
+
+    @Test
+    void nodeInProgressIsComparedWithItsPastAfterAStopOfTheLeadingNode() {
+        cluster.node(2).load = node -> machine(2).running.equals(Machine.NEW) ? Load.of(100, 50) : Load.USUAL;
+        when("node 2: stored", leader::stop);
+        assertThat(update()).startsWith("rolled back: node 2: Produce takes 50.0 ms, expected 2.0 ms");
+        assertThat(starts).containsExactly("2=0.1.1", "2=0.1.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node 3: passed", "node 9: stored"})
+    void laterNodeNeedsNoTrafficAfterAStopOfTheLeadingNode(String moment) {
+        cluster.node(9).load = node -> Load.of(0, 0);
+        when(moment, leader::stop);
+        assertThat(update()).startsWith("updated");
+    }
+
+    @Test
+    void goesOnAfterAStopLateInALongComparison() {
+        RolloutTerms patient = new RolloutTerms("alice", 3_800_000, 1, 2, Set.of(), true, false, false);
+        cluster.after(3_700_000, leader::stop);
+        assertThat(end(leader.apply(Machine.RELEASE, patient, Restarts.ALLOWED, line -> {})))
+                .startsWith("updated");
+    }
+
+    @Test
+    void goesOnFromAFileWithoutABaseline() throws IOException {
+        when("node 2: stored", leader::stop);
+        CompletableFuture<Result> begun = leader.apply(Machine.RELEASE, TERMS, Restarts.ALLOWED, this::hear);
+        Path file = machine(1).file.file();
+        String stored = Files.readString(file);
+        Files.writeString(file, stored.substring(0, stored.indexOf(",\"baseline\"")) + "}");
+        assertThat(end(begun)).startsWith("updated");
+    }
+
+    @Test
     void damagedFileRestartsNobody() throws IOException {
         Files.writeString(machine(1).file.file(), "{\"plan");
         leader.resume();

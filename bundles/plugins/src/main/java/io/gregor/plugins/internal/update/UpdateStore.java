@@ -136,6 +136,14 @@ final class UpdateStore {
         syncRenames();
     }
 
+    /** Has the next start run this release again. {@link #BASE} stays, or a newer package would start untried. */
+    void unstage() throws IOException {
+        if (Files.deleteIfExists(directory.resolve(NEXT))) {
+            syncRenames();
+            tidy();
+        }
+    }
+
     /** Whether another start would fall back on the release before this one. */
     boolean isTrying() {
         return Files.exists(directory.resolve(TRYING));

@@ -119,6 +119,22 @@ public final class Updater implements Updates {
                         "there is no update to undo", "to go further back, install an older release and restart")));
     }
 
+    @Override
+    public CompletableFuture<Void> unstage() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        deployer.submit(
+                () -> {
+                    try {
+                        store.unstage();
+                        done.complete(null);
+                    } catch (IOException fault) {
+                        done.completeExceptionally(fault);
+                    }
+                },
+                () -> done.completeExceptionally(new IllegalStateException(DeployerQueue.STOPPED)));
+        return done;
+    }
+
     private Run queue(String subject, Order order, Target target) {
         Run run = new Run(new CompletableFuture<>(), new CompletableFuture<>(), new CompletableFuture<>());
         deployer.submit(

@@ -75,6 +75,17 @@ class UpdaterTest {
     }
 
     @Test
+    void releaseThatIsStoredForARestartCanBeTakenBack() {
+        assertThat(updater.unstage()).isCompleted();
+        apply(new Order("alice", Duration.ZERO, false, null, true));
+        assertThat(node.home.resolve("updates/next")).exists();
+
+        assertThat(updater.unstage()).isCompleted();
+
+        assertThat(node.home.resolve("updates").toFile().list()).containsExactly("base");
+    }
+
+    @Test
     void dryRunNamesTheVersionAndLeavesNoTrace() {
         Run run = apply(DRY_RUN);
 
