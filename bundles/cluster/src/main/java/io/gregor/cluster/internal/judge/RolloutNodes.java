@@ -76,6 +76,11 @@ public record RolloutNodes(int leader, List<Integer> ids, Set<Integer> brokers, 
                 .toList();
     }
 
+    /** Keeps the order of the others. */
+    public List<Integer> leaderLast(List<Integer> nodes) {
+        return nodes.stream().sorted(Comparator.comparing(id -> id == leader)).toList();
+    }
+
     /** Every node must be able to ask the first one that keeps the change, also if the leading node is lost. */
     public List<Integer> keepOrder() {
         return ids.stream()

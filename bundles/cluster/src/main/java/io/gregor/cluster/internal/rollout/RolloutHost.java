@@ -26,5 +26,9 @@ public interface RolloutHost {
     /** Waits until the future is complete or the time has passed. */
     void await(CompletableFuture<?> future, long limitMs);
 
+    default void pause(long ms) {
+        await(new CompletableFuture<>(), ms);
+    }
+
     Time time();
 }

@@ -40,7 +40,7 @@ final class NodeReadings implements Watch.Nodes {
 
     @Override
     public void pause() {
-        calls.pause(Watch.SLICE_MS);
+        calls.host().pause(Watch.SLICE_MS);
         eachSlice.run();
     }
 

@@ -9,7 +9,6 @@ import io.gregor.cluster.internal.update.UpdateOrder.Kind;
 import io.gregor.internal.rollout.ClusterUpdates.End;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -146,9 +145,8 @@ final class RollingRestart {
         progress.say("measuring all nodes before the change");
         List<Integer> turns = plan.members().trialOrder(watch.measure()).stream()
                 .filter(position.turns()::contains)
-                .sorted(Comparator.comparing(node -> node == plan.members().leader()))
                 .toList();
-        store(turns, "", "");
+        store(plan.members().leaderLast(turns), "", "");
         isMeasured = true;
     }
 
@@ -213,7 +211,7 @@ final class RollingRestart {
             if (!isMeasured) {
                 settle();
             }
-            calls.pause(Math.min(WARM_UP_MS, plan.order().terms().durationMs()));
+            calls.host().pause(Math.min(WARM_UP_MS, plan.order().terms().durationMs()));
             // A node without the release may have been down while this one waited.
             position.turns().stream().skip(1).forEach(readings::forget);
             watch.skip();

@@ -70,7 +70,7 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
                 shown = answer.progress();
                 progress.accept(shown);
             }
-            pause(RETRY_MS);
+            host.pause(RETRY_MS);
             answer = ask(node, UpdateCall.STATUS);
         }
         return answer;
@@ -86,13 +86,9 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
                 if (host.time().hiResClockMs() >= deadlineMs) {
                     throw fault;
                 }
-                pause(RETRY_MS);
+                host.pause(RETRY_MS);
             }
         }
-    }
-
-    void pause(long ms) {
-        host.await(new CompletableFuture<>(), ms);
     }
 
     static IllegalArgumentException lost(int node) {

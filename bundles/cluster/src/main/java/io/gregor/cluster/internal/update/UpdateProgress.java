@@ -73,7 +73,7 @@ final class UpdateProgress {
                 shown = line;
                 say(line);
             }
-            host.await(new CompletableFuture<>(), POLL_MS);
+            host.pause(POLL_MS);
             checkAbort();
         }
     }
