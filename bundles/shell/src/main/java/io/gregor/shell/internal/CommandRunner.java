@@ -30,7 +30,6 @@ import org.apache.felix.service.command.Function;
  */
 public final class CommandRunner implements CommandLine {
     private static final int FAILED = 1;
-    private static final int MISUSED = 2;
 
     /** The scopes that Gogo searches for a short name: none, because it would run the first match. */
     private static final String NO_SCOPE = "-";
@@ -108,7 +107,7 @@ public final class CommandRunner implements CommandLine {
             return special.status();
         } catch (Exception failed) {
             err.println(message(failed));
-            return failed instanceof UsageException ? MISUSED : FAILED;
+            return FAILED;
         }
     }
 
@@ -165,12 +164,12 @@ public final class CommandRunner implements CommandLine {
         if (typed.contains(" ")) {
             err.println("the first of several arguments must be a command's name alone;"
                     + " pass each word as an argument, or the whole line as one");
-            return MISUSED;
+            return StatusException.MISUSED;
         }
         List<String> meant = names.withFunction(typed);
         if (!meant.isEmpty()) {
             err.println("command=" + typed + " needs its scope, type " + String.join(" or ", meant));
-            return MISUSED;
+            return StatusException.MISUSED;
         }
         String hint =
                 names.nearest(typed).map(name -> "did you mean " + name + "? ").orElse("");

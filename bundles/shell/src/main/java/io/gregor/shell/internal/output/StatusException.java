@@ -1,7 +1,10 @@
 package io.gregor.shell.internal.output;
 
 /** Ends a command with a status on which {@code gregor shell} acts. Immutable. */
-public final class StatusException extends IllegalArgumentException {
+public class StatusException extends IllegalArgumentException {
+    /** The command was not called as its help describes. */
+    public static final int MISUSED = 2;
+
     /** On a terminal, the client asks, and repeats the command with {@code --yes}. */
     public static final int UNCONFIRMED = 3;
 

@@ -12,8 +12,8 @@ import io.gregor.shell.internal.CommandPage;
 import io.gregor.shell.internal.CommandPages;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.RegisteredCommands;
-import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -210,7 +210,7 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
             Thread.currentThread().interrupt();
             return new Commands.Result(1, "", "the console stops");
         } catch (IllegalArgumentException failed) {
-            int status = failed instanceof UsageException ? 2 : 1;
+            int status = failed instanceof StatusException special ? special.status() : 1;
             return new Commands.Result(
                     failed.getCause() instanceof AuthorizationException ? DENIED : status,
                     "",
