@@ -16,6 +16,7 @@ import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.rollout.StopCheck;
 import io.gregor.internal.transport.ListenersDrain;
+import io.gregor.shared.drain.NodeDrain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,8 +151,7 @@ public final class OwnProcess implements NodeProcess {
 
     private void drainAndEnd(String who) {
         try {
-            Optional.ofNullable(shutdown).ifPresent(ControlledShutdown::run);
-            Optional.ofNullable(listeners).ifPresent(open -> open.drain().join());
+            NodeDrain.run(shutdown, () -> listeners, step -> {}).join();
         } finally {
             faults.restart("user=" + who + " restarts the cluster");
         }

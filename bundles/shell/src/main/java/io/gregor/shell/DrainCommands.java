@@ -8,6 +8,7 @@ import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.rollout.StopCheck;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.drain.NodeDrain;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
-import org.apache.kafka.metadata.Replicas;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -89,15 +89,12 @@ public final class DrainCommands implements CommandSet {
         ControlledShutdown broker = shutdown;
         if (broker != null) {
             show(console, "moving leaders: " + partitions());
-            show(console, broker.run() ? "leaders moved" : "leaders not moved: no controller has confirmed it");
         }
-        ListenersDrain open = listeners;
-        if (open != null) {
-            show(
-                    console,
-                    new ProgressWaiter(console, this::connections, STEP)
-                            .until(open.drain(), "the listeners still drain, listener:list shows them"));
-        }
+        CompletableFuture<String> closed = NodeDrain.run(broker, () -> listeners, step -> show(console, step));
+        show(
+                console,
+                new ProgressWaiter(console, this::connections, STEP)
+                        .until(closed, "the listeners still drain, listener:list shows them"));
         return Details.message("drained");
     }
 
@@ -119,17 +116,10 @@ public final class DrainCommands implements CommandSet {
     /** What the cluster loses with this broker. */
     private String partitions() {
         ReplicationView view = replication;
-        List<PartitionStatus> inSync = view == null
-                ? List.of()
-                : view.partitions().rows().stream()
-                        .filter(row -> Replicas.contains(row.registration().isr, nodeId))
-                        .toList();
-        return "leads=" + count(inSync, row -> row.registration().leader == nodeId)
-                + " goOffline=" + count(inSync, row -> row.registration().isr.length == 1)
-                + " goUnderMinIsr="
-                + count(
-                        inSync,
-                        row -> row.registration().isr.length > 1 && row.registration().isr.length <= row.minIsr());
+        List<PartitionStatus> all = view == null ? List.of() : view.partitions().rows();
+        return "leads=" + count(all, row -> row.registration().leader == nodeId)
+                + " goOffline=" + count(all, row -> row.needs(nodeId) && row.registration().isr.length == 1)
+                + " goUnderMinIsr=" + count(all, row -> row.needs(nodeId) && row.registration().isr.length > 1);
     }
 
     private static long count(List<PartitionStatus> rows, Predicate<PartitionStatus> condition) {

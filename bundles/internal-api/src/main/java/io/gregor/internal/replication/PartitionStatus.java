@@ -3,6 +3,7 @@ package io.gregor.internal.replication;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 
 /**
  * One partition and its replicas. Immutable.
@@ -34,6 +35,11 @@ public record PartitionStatus(
             return State.UNDER_REPLICATED;
         }
         return isReassigning(registration) ? State.REASSIGNING : State.OK;
+    }
+
+    /** Whether the stop of this broker takes a replica from an ISR that has none to spare. */
+    public boolean needs(int broker) {
+        return Replicas.contains(registration.isr, broker) && registration.isr.length <= minIsr;
     }
 
     /** Whether a reassignment is adding or removing replicas. */

@@ -27,10 +27,8 @@ public final class StopCosts {
     }
 
     public StopCosts partitions(List<PartitionStatus> all) {
-        List<PartitionStatus> harmed = all.stream()
-                .filter(one -> Replicas.contains(one.registration().isr, node)
-                        && one.registration().isr.length <= one.minIsr())
-                .toList();
+        List<PartitionStatus> harmed =
+                all.stream().filter(one -> one.needs(node)).toList();
         Set<Integer> missing =
                 harmed.stream().flatMap(one -> outOfSync(one).stream()).collect(Collectors.toCollection(TreeSet::new));
         note(
