@@ -46,14 +46,9 @@ public interface Updates {
      * @param isByRestart whether the release is only stored for the next start, which tries it once
      */
     record Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent, boolean isByRestart) {
-        /** A live update. */
-        public Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent) {
-            this(who, watch, isDryRun, errorPercent, false);
-        }
-
-        /** With the default limit of failures. */
+        /** A live update with the default limit of failures. */
         public Order(String who, Duration watch, boolean isDryRun) {
-            this(who, watch, isDryRun, null);
+            this(who, watch, isDryRun, null, false);
         }
     }
 

@@ -31,10 +31,6 @@ public final class AcceptedSocket {
     private final ListenerQuota quota;
     private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
 
-    public AcceptedSocket(SocketChannel socket, InetAddress address, ListenerQuota quota) {
-        this(socket, new InetSocketAddress(address, socket.socket().getPort()), quota);
-    }
-
     /** Behind a proxy, the client is not the peer of the socket. */
     public AcceptedSocket(SocketChannel socket, InetSocketAddress client, ListenerQuota quota) {
         this.socket = socket;

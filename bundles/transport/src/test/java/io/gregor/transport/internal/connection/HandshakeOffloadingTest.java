@@ -298,7 +298,7 @@ class HandshakeOffloadingTest {
         accepted.configureBlocking(false);
         quota.tryAcquireSlot(() -> {});
         quota.tryAddress(client.getLocalAddress());
-        processor.offer(new AcceptedSocket(accepted, client.getLocalAddress(), quota), true);
+        processor.offer(new AcceptedSocket(accepted, (InetSocketAddress) client.getLocalSocketAddress(), quota), true);
         return client;
     }
 

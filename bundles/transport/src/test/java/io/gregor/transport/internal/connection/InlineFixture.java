@@ -214,7 +214,7 @@ abstract class InlineFixture {
         accepted.configureBlocking(false);
         quota.tryAcquireSlot(() -> {});
         quota.tryAddress(socket.getLocalAddress());
-        processor.offer(new AcceptedSocket(accepted, socket.getLocalAddress(), quota), true);
+        processor.offer(new AcceptedSocket(accepted, (InetSocketAddress) socket.getLocalSocketAddress(), quota), true);
         return new Client(socket);
     }
 }
