@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class SettingRights {
     private static final String OF_LISTENER = "listener.name.";
     private static final int MAX_SHOWN_LENGTH = 200;
-    private static final Pattern LAYER_OF_PLUGIN =
+    private static final Pattern CLIENT_IDENTITY =
             Pattern.compile("gregor\\.(channel\\.layer|authenticator|proxy\\.protocol)");
     private static final Pattern CODE = Pattern.compile("\\.class(es|\\.name|\\.path)?$|\\.(reporters|assignors|cmd)$"
             + "|sasl\\.jaas\\.config$|ssl\\.(provider|secure\\.random\\.implementation)$|(config|security)\\.providers"
-            + "|gregor\\.plugin\\.|" + LAYER_OF_PLUGIN.pattern());
+            + "|gregor\\.plugin\\.|" + CLIENT_IDENTITY.pattern());
     private static final Pattern CONSOLE = Pattern.compile("gregor\\.(console|http)\\.");
     private static final Set<String> LOGINS = Set.of(
             BrokerSecurityConfigs.CONNECTIONS_MAX_REAUTH_MS_CONFIG,
@@ -101,7 +101,7 @@ public final class SettingRights {
         String setting = key.substring(key.indexOf('.', OF_LISTENER.length()) + 1);
         return listeners.have(key)
                 ? isSecurity(setting) || isForPlugins(setting)
-                : isSet && LAYER_OF_PLUGIN.matcher(setting).find();
+                : isSet && CLIENT_IDENTITY.matcher(setting).find();
     }
 
     private static boolean isSecurity(String key) {

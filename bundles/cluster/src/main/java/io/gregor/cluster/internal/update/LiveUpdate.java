@@ -19,14 +19,14 @@ import java.util.Map;
  */
 final class LiveUpdate {
     private final UpdateCalls calls;
-    private final UpdatePlan plan;
+    private final ClusterPlan plan;
     private final UpdateProgress progress;
     private final NodeReadings readings;
 
     /** The nodes that were told to change, the latest first. */
     private final Deque<Integer> begun = new ArrayDeque<>();
 
-    LiveUpdate(UpdateCalls calls, UpdatePlan plan, UpdateProgress progress, Map<Integer, Answer> dryRuns) {
+    LiveUpdate(UpdateCalls calls, ClusterPlan plan, UpdateProgress progress, Map<Integer, Answer> dryRuns) {
         this.calls = calls;
         this.plan = plan;
         this.progress = progress;
@@ -41,7 +41,7 @@ final class LiveUpdate {
         } catch (RuntimeException worse) {
             return plan.canGoBack()
                     ? goBack(CallFaults.reason(worse))
-                    : UpdatePlan.incomplete(CallFaults.reason(worse));
+                    : ClusterPlan.incomplete(CallFaults.reason(worse));
         }
     }
 
@@ -91,8 +91,8 @@ final class LiveUpdate {
             }
         }
         return faults.isEmpty()
-                ? UpdatePlan.rolledBack(reason)
-                : UpdatePlan.incomplete(reason + "; " + String.join("; ", faults));
+                ? ClusterPlan.rolledBack(reason)
+                : ClusterPlan.incomplete(reason + "; " + String.join("; ", faults));
     }
 
     private Answer take(int node, String path, String from) {

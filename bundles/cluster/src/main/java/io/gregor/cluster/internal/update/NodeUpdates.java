@@ -117,7 +117,7 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
         CompletableFuture<Result> followed = progress.follow(lines);
         UpdateLeader leader = new UpdateLeader(new UpdateCalls(host, services), progress, file, () -> isStopped);
         var unused = CompletableFuture.supplyAsync(() -> work.apply(leader), task -> host.later(0, task))
-                .exceptionally(fault -> UpdatePlan.incomplete(CallFaults.reason(fault)))
+                .exceptionally(fault -> ClusterPlan.incomplete(CallFaults.reason(fault)))
                 .thenAccept(result -> {
                     state.isLeading().set(result.end() == End.RESTARTING && !isStopped);
                     progress.result.complete(result);

@@ -21,7 +21,7 @@ public record RestartFile(Path file) {
      * @param baseline what the first of them is compared with; null if nothing is measured
      */
     record Position(
-            UpdatePlan plan,
+            ClusterPlan plan,
             List<Integer> turns,
             String process,
             String failure,

@@ -38,7 +38,7 @@ final class RollingRestart {
     private static final long RENEW_MS = 60_000;
 
     private final UpdateCalls calls;
-    private final UpdatePlan plan;
+    private final ClusterPlan plan;
     private final UpdateProgress progress;
     private final RestartFile file;
     private final NodeReadings readings;
@@ -66,7 +66,7 @@ final class RollingRestart {
             staged.add(position.turns().get(0));
         }
         if (nowMs() - position.writtenMs() > RESUME_LIMIT_MS) {
-            return UpdatePlan.incomplete("the leading node was away for more than an hour");
+            return ClusterPlan.incomplete("the leading node was away for more than an hour");
         }
         while (!position.turns().isEmpty()) {
             try {
@@ -74,16 +74,16 @@ final class RollingRestart {
                     return new Result(End.RESTARTING, "");
                 }
             } catch (CancellationException aborted) {
-                return UpdatePlan.incomplete(CallFaults.reason(aborted));
+                return ClusterPlan.incomplete(CallFaults.reason(aborted));
             } catch (RuntimeException fault) {
                 if (isGoingBack() || !plan.canGoBack()) {
-                    return UpdatePlan.incomplete((isGoingBack() ? position.failure() + "; not taken back: " : "")
+                    return ClusterPlan.incomplete((isGoingBack() ? position.failure() + "; not taken back: " : "")
                             + CallFaults.reason(fault));
                 }
                 turnBack(CallFaults.reason(fault));
             }
         }
-        return isGoingBack() ? UpdatePlan.rolledBack(position.failure()) : plan.done();
+        return isGoingBack() ? ClusterPlan.rolledBack(position.failure()) : plan.done();
     }
 
     /** Keeps a later start from trying a release that nobody watches. Adds to the result where that fails. */

@@ -32,7 +32,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
 
     Result lead(UpdateOrder order) {
         UpdateSurvey survey = new UpdateSurvey(calls, order, progress);
-        UpdatePlan plan;
+        ClusterPlan plan;
         boolean hasWarnings;
         try {
             plan = survey.plan();
@@ -78,7 +78,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         try {
             result = restart.run();
         } catch (RuntimeException fault) {
-            result = UpdatePlan.incomplete(CallFaults.reason(fault));
+            result = ClusterPlan.incomplete(CallFaults.reason(fault));
         }
         if (result.end() == End.RESTARTING || (isStopped.getAsBoolean() && file.exists())) {
             return new Result(End.RESTARTING, "this node stops, and goes on when it has started");
@@ -87,7 +87,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         return noted(position.plan(), restart.unstage(result));
     }
 
-    private boolean warn(UpdatePlan plan) {
+    private boolean warn(ClusterPlan plan) {
         boolean hasWarnings = false;
         for (int node : plan.needed()) {
             for (String warning : calls.send(node, new RestartCall(RestartCall.Action.WARNINGS, "", ""))
@@ -99,7 +99,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         return hasWarnings;
     }
 
-    private static String way(UpdatePlan plan) {
+    private static String way(ClusterPlan plan) {
         RolloutTerms terms = plan.order().terms();
         int compared =
                 plan.order().kind() == UpdateOrder.Kind.UNDO ? 0 : plan.needed().size() - 1;
@@ -110,7 +110,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
                 + "; about " + Watch.seconds(totalMs) + " if each takes " + Watch.seconds(eachMs);
     }
 
-    private Result noted(UpdatePlan plan, Result result) {
+    private Result noted(ClusterPlan plan, Result result) {
         note(plan.order(), plan.before(), plan.target(), Journal.State.OTHER, result.text());
         return result;
     }

@@ -49,7 +49,7 @@ final class UpdateSurvey {
         mayRestart = order.restarts() != Restarts.REFUSED;
     }
 
-    UpdatePlan plan() {
+    ClusterPlan plan() {
         if (mayRestart && !order.terms().isDryRun()) {
             progress.awaitNo(this::absentNode);
         }
@@ -57,10 +57,10 @@ final class UpdateSurvey {
         members.leftOut().forEach((node, why) -> progress.say(node, "left out: " + why));
         members.ids().forEach(node -> ask(node, members.leader()));
         if (order.kind() == Kind.RESTART) {
-            return new UpdatePlan(order, members, before, members.ids(), "", true);
+            return new ClusterPlan(order, members, before, members.ids(), "", true);
         }
         check();
-        return new UpdatePlan(order, members, before, needed, target, needsRestart);
+        return new ClusterPlan(order, members, before, needed, target, needsRestart);
     }
 
     private List<ClusterNode> nodes() {

@@ -59,7 +59,9 @@ public final class ListenerSasl implements ListenerAuthenticator {
                 layer,
                 maxFrameBytes,
                 buffering -> newKafkaAuthenticator(
-                        buffering, connection, TlsPrincipals.settings(authenticatorSettings, layer, connection)));
+                        buffering,
+                        connection,
+                        ConnectionPrincipals.settings(authenticatorSettings, layer, connection)));
     }
 
     @Override

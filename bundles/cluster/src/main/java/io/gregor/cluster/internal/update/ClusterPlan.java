@@ -14,7 +14,7 @@ import java.util.Objects;
  * @param needed the members that change
  * @param target empty if they only restart
  */
-record UpdatePlan(
+record ClusterPlan(
         UpdateOrder order,
         RolloutNodes members,
         Map<Integer, String> before,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the TLS session and the address of a proxied client to the configured principal builder. Kafka's authenticator
  * finds neither in its {@link BufferingTransportLayer}. Owned by the thread that currently works on the connection.
  */
-public final class TlsPrincipals implements KafkaPrincipalBuilder, Configurable, Closeable {
+public final class ConnectionPrincipals implements KafkaPrincipalBuilder, Configurable, Closeable {
     private static final String ORIGINAL_SETTINGS = "gregor.sasl.told";
     private static final String LAYER = "gregor.sasl.tls.layer";
     private static final String CLIENT = "gregor.sasl.client";
@@ -41,7 +41,7 @@ public final class TlsPrincipals implements KafkaPrincipalBuilder, Configurable,
             return settings;
         }
         Map<String, Object> asking = new HashMap<>(settings);
-        asking.put(BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG, TlsPrincipals.class);
+        asking.put(BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG, ConnectionPrincipals.class);
         asking.put(ORIGINAL_SETTINGS, settings);
         asking.put(LAYER, layer);
         asking.put(CLIENT, connection.clientAddress());
