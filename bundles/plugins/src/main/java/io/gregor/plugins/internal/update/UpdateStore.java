@@ -219,8 +219,9 @@ final class UpdateStore {
             return;
         }
         try (Stream<Path> entries = Files.list(directory)) {
+            List<String> staged = names(NEXT);
             for (Path entry : entries.sorted(LIST_FIRST).toList()) {
-                if (!isNeeded(entry)) {
+                if (!isNeeded(entry, staged)) {
                     Utils.delete(entry.toFile());
                 }
             }
@@ -229,7 +230,7 @@ final class UpdateStore {
         }
     }
 
-    private boolean isNeeded(Path entry) throws IOException {
+    private boolean isNeeded(Path entry, List<String> staged) throws IOException {
         if (entry.endsWith(APPLIED)) {
             return !applied().isEmpty();
         }
@@ -237,7 +238,7 @@ final class UpdateStore {
                 || String.valueOf(entry.getFileName()).matches("(\\d+\\.\\d+\\.\\d+-)?\\d+");
         return !isOwn
                 || Files.isSameFile(entry, ofProcess)
-                || names(NEXT).contains(String.valueOf(entry.getFileName()))
+                || staged.contains(String.valueOf(entry.getFileName()))
                 || applied().stream().anyMatch(one -> one.directory().equals(entry));
     }
 
