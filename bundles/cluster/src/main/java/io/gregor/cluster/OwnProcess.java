@@ -20,6 +20,8 @@ import io.gregor.shared.drain.NodeDrain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.ApiError;
@@ -30,6 +32,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
@@ -37,6 +40,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Checks, drains and ends this node for a restart. Shared: any thread; the drain is owned by {@code gregor-restart}. */
 @Component(service = {NodeProcess.class, StopCheck.class})
 public final class OwnProcess implements NodeProcess {
+    /** Spans many polls of a wait, and leaves no idle thread after it. */
+    private static final long CHANNEL_SECONDS = 10;
 
     private final NodeConfig config;
     private final Readiness readiness;
@@ -71,8 +76,14 @@ public final class OwnProcess implements NodeProcess {
         this.readiness = readiness;
         this.faults = faults;
         this.metadata = metadata;
-        controller = new ControllerCalls(channels);
+        controller =
+                new ControllerCalls(channels, CompletableFuture.delayedExecutor(CHANNEL_SECONDS, TimeUnit.SECONDS));
         id = String.valueOf(context.getProperty(Constants.FRAMEWORK_UUID));
+    }
+
+    @Deactivate
+    void stop() {
+        controller.release();
     }
 
     @Override
@@ -100,9 +111,8 @@ public final class OwnProcess implements NodeProcess {
         return doubts;
     }
 
-    /** The calls to the controller take turns, because their channels have the same metrics. */
     @Override
-    public synchronized Cost cost() {
+    public Cost cost() {
         StopCosts costs = new StopCosts(config.nodeId());
         try {
             if (config.roles().contains(Role.CONTROLLER)) {
@@ -123,7 +133,7 @@ public final class OwnProcess implements NodeProcess {
     }
 
     @Override
-    public synchronized String takeLeaders() {
+    public String takeLeaders() {
         int own = config.nodeId();
         try {
             List<TopicPartition> due = partitions().stream()
