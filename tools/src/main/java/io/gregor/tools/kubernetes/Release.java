@@ -11,7 +11,7 @@ import org.apache.kafka.common.utils.Time;
  *
  * @param name of the StatefulSet and the ConfigMap
  */
-record Release(ApiServer api, String name, int replicas, PrintStream out) {
+record Release(Kubernetes api, String name, int replicas, PrintStream out, Time time) {
     /** On the ConfigMap: {@code due} from before new nodes come until they have their share. */
     static final String BALANCE = "gregor-balance";
 
@@ -37,6 +37,15 @@ record Release(ApiServer api, String name, int replicas, PrintStream out) {
     /** Takes words with single spaces. */
     ExecStream.Result run(int id, String command) throws IOException, InterruptedException {
         return api.exec(name + "-" + id, List.of(command.split(" ", -1)), text -> {});
+    }
+
+    /** Like {@link #run}, and returns the output. A failure counts as a call that does not get through. */
+    String output(int id, String command) throws IOException, InterruptedException {
+        ExecStream.Result result = run(id, command);
+        if (result.status() != 0) {
+            throw new IOException("pod=" + name + "-" + id + ": " + command + " fails: " + result.reason());
+        }
+        return result.out();
     }
 
     /** Has a ready node carry out an order of the plugin {@code balance}, after the one under way. */
@@ -68,7 +77,7 @@ record Release(ApiServer api, String name, int replicas, PrintStream out) {
 
     /** Says each new obstacle. A call that does not get through is one too. The Job's deadline is the only limit. */
     void awaitNo(Obstacle obstacle) throws InterruptedException {
-        for (String shown = ""; ; Time.SYSTEM.sleep(POLL_MS)) {
+        for (String shown = ""; ; time.sleep(POLL_MS)) {
             String why;
             try {
                 why = obstacle.find();

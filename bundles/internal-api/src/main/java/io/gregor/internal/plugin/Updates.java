@@ -34,6 +34,9 @@ public interface Updates {
     /** Goes back to {@link Status#previous}. */
     Run undo(Order order);
 
+    /** Takes back what an order {@link Order#isByRestart} has stored, if anything. Fails if it cannot. */
+    CompletableFuture<Void> unstage();
+
     /**
      * Who wants an update, and how. Immutable.
      *
@@ -43,14 +46,9 @@ public interface Updates {
      * @param isByRestart whether the release is only stored for the next start, which tries it once
      */
     record Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent, boolean isByRestart) {
-        /** A live update. */
-        public Order(String who, Duration watch, boolean isDryRun, @Nullable Double errorPercent) {
-            this(who, watch, isDryRun, errorPercent, false);
-        }
-
-        /** With the default limit of failures. */
+        /** A live update with the default limit of failures. */
         public Order(String who, Duration watch, boolean isDryRun) {
-            this(who, watch, isDryRun, null);
+            this(who, watch, isDryRun, null, false);
         }
     }
 

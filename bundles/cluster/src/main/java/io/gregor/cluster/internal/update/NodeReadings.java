@@ -11,24 +11,37 @@ final class NodeReadings implements Watch.Nodes {
     private final UpdateCalls calls;
     private final RolloutNodes members;
     private final UpdateProgress progress;
+    private final Runnable eachSlice;
 
     /** The process and the last step of each node. With another, its counters have begun again. */
     private final Map<Integer, String> marks = new HashMap<>();
 
-    NodeReadings(UpdateCalls calls, RolloutNodes members, UpdateProgress progress) {
+    NodeReadings(UpdateCalls calls, RolloutNodes members, UpdateProgress progress, Runnable eachSlice) {
         this.calls = calls;
         this.members = members;
         this.progress = progress;
+        this.eachSlice = eachSlice;
     }
 
-    /** Accepts that this node has just changed. */
+    /** From now on, the node must stay as it was when it gave this answer. */
+    void expect(int node, UpdateCall.Answer answer) {
+        marks.put(node, mark(answer));
+    }
+
+    private static String mark(UpdateCall.Answer answer) {
+        RestartCall.State state = answer.process();
+        return answer.last().id() + (state == null ? "" : state.process());
+    }
+
+    /** Accepts the node as the next reading finds it. */
     void forget(int node) {
         marks.remove(node);
     }
 
     @Override
     public void pause() {
-        calls.pause(Watch.SLICE_MS);
+        calls.host().pause(Watch.SLICE_MS);
+        eachSlice.run();
     }
 
     @Override
@@ -36,8 +49,7 @@ final class NodeReadings implements Watch.Nodes {
         Map<Integer, Watch.Reading> readings = new TreeMap<>();
         for (int node : members.ids()) {
             UpdateCall.Answer answer = calls.ask(node, UpdateCall.STATUS);
-            RestartCall.State state = answer.process();
-            String mark = answer.last().id() + (state == null ? "" : state.process());
+            String mark = mark(answer);
             if (!marks.computeIfAbsent(node, first -> mark).equals(mark)) {
                 throw UpdateCalls.lost(node);
             }

@@ -8,7 +8,6 @@ import io.gregor.internal.rollout.ClusterUpdates.End;
 import io.gregor.internal.rollout.ClusterUpdates.Restarts;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
 import io.gregor.internal.rollout.RolloutTerms;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -33,7 +32,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
 
     Result lead(UpdateOrder order) {
         UpdateSurvey survey = new UpdateSurvey(calls, order, progress);
-        UpdatePlan plan;
+        ClusterPlan plan;
         boolean hasWarnings;
         try {
             plan = survey.plan();
@@ -54,12 +53,10 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         }
         note(order, plan.before(), plan.target(), Journal.State.IN_PROGRESS, "in progress: " + plan.where());
         if (!plan.byRestart()) {
-            return noted(plan, new LiveUpdate(calls, plan, progress).run());
+            return noted(plan, new LiveUpdate(calls, plan, progress, survey.dryRuns).run());
         }
-        List<Integer> turns = plan.needed().stream()
-                .sorted(Comparator.comparing(node -> node == plan.members().leader()))
-                .toList();
-        return roll(new Position(plan, turns, "", "", calls.host().time().milliseconds()));
+        List<Integer> turns = plan.members().leaderLast(plan.needed());
+        return roll(new Position(plan, turns, "", "", calls.host().time().milliseconds(), null));
     }
 
     /** Goes on with the restarts in the file. */
@@ -76,20 +73,21 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
     }
 
     private Result roll(Position position) {
+        RollingRestart restart = new RollingRestart(calls, position, progress, file);
         Result result;
         try {
-            result = new RollingRestart(calls, position, progress, file).run();
+            result = restart.run();
         } catch (RuntimeException fault) {
-            result = UpdatePlan.incomplete(CallFaults.reason(fault));
+            result = ClusterPlan.incomplete(CallFaults.reason(fault));
         }
         if (result.end() == End.RESTARTING || (isStopped.getAsBoolean() && file.exists())) {
             return new Result(End.RESTARTING, "this node stops, and goes on when it has started");
         }
         file.delete();
-        return noted(position.plan(), result);
+        return noted(position.plan(), restart.unstage(result));
     }
 
-    private boolean warn(UpdatePlan plan) {
+    private boolean warn(ClusterPlan plan) {
         boolean hasWarnings = false;
         for (int node : plan.needed()) {
             for (String warning : calls.send(node, new RestartCall(RestartCall.Action.WARNINGS, "", ""))
@@ -101,7 +99,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         return hasWarnings;
     }
 
-    private static String way(UpdatePlan plan) {
+    private static String way(ClusterPlan plan) {
         RolloutTerms terms = plan.order().terms();
         int compared =
                 plan.order().kind() == UpdateOrder.Kind.UNDO ? 0 : plan.needed().size() - 1;
@@ -112,7 +110,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
                 + "; about " + Watch.seconds(totalMs) + " if each takes " + Watch.seconds(eachMs);
     }
 
-    private Result noted(UpdatePlan plan, Result result) {
+    private Result noted(ClusterPlan plan, Result result) {
         note(plan.order(), plan.before(), plan.target(), Journal.State.OTHER, result.text());
         return result;
     }

@@ -31,6 +31,9 @@ final class UpdateSurvey {
 
     final Map<Integer, String> before = new TreeMap<>();
 
+    /** What each node answered at the end of its dry run. */
+    final Map<Integer, Answer> dryRuns = new TreeMap<>();
+
     private final UpdateCalls calls;
     private final UpdateOrder order;
     private final UpdateProgress progress;
@@ -46,7 +49,7 @@ final class UpdateSurvey {
         mayRestart = order.restarts() != Restarts.REFUSED;
     }
 
-    UpdatePlan plan() {
+    ClusterPlan plan() {
         if (mayRestart && !order.terms().isDryRun()) {
             progress.awaitNo(this::absentNode);
         }
@@ -54,10 +57,10 @@ final class UpdateSurvey {
         members.leftOut().forEach((node, why) -> progress.say(node, "left out: " + why));
         members.ids().forEach(node -> ask(node, members.leader()));
         if (order.kind() == Kind.RESTART) {
-            return new UpdatePlan(order, members, before, members.ids(), "", true);
+            return new ClusterPlan(order, members, before, members.ids(), "", true);
         }
         check();
-        return new UpdatePlan(order, members, before, needed, target, needsRestart);
+        return new ClusterPlan(order, members, before, needed, target, needsRestart);
     }
 
     private List<ClusterNode> nodes() {
@@ -103,9 +106,9 @@ final class UpdateSurvey {
                 progress.say(node, "stays with " + running);
                 return;
             }
-            UpdateCall.Last dryRun = calls.take(
-                            node, order.step(order.distribution(), running, true, mayRestart), line -> {})
-                    .last();
+            Answer answer = calls.take(node, order.step(order.distribution(), running, true, mayRestart), line -> {});
+            dryRuns.put(node, answer);
+            UpdateCall.Last dryRun = answer.last();
             if (dryRun.done()) {
                 accept(node, running, dryRun);
             } else {
