@@ -491,6 +491,8 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Werror</arg>
+            <!-- Linking each concatenation at run time slows the start of a node. -->
+            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
       </plugin>

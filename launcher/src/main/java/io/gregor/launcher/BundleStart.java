@@ -33,7 +33,7 @@ final class BundleStart {
     /**
      * Returns when the last start level is reached, or when the node has requested an exit.
      *
-     * @param services registers further services before the first bundle is installed
+     * @param services registers further services before the first bundle starts
      * @throws StartRefusedException if a bundle cannot be installed
      */
     void run(List<PlacedBundle> bundles, Consumer<BundleContext> services) {
@@ -45,13 +45,14 @@ final class BundleStart {
                     ObjIntConsumer.class, exit, FrameworkUtil.asDictionary(Map.of(ExitRequest.PROPERTY, true)));
             context.addBundleListener(new ServiceUsageCleanup(framework));
             watch(context, new DistributionBundles(bundles));
-            services.accept(context);
+
             for (PlacedBundle bundle : bundles) {
                 install(context, bundle);
             }
             // Together, because each run of the resolver reads the engine's exports anew. A bundle that cannot be
             // resolved is reported when it starts.
             framework.adapt(FrameworkWiring.class).resolveBundles(null);
+            services.accept(context);
             framework.start();
         } catch (BundleException fault) {
             throw new StartRefusedException("the framework cannot start: " + StartFaults.reason(fault), fault);

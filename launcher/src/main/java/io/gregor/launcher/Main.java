@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -55,21 +56,26 @@ public final class Main {
         if (!Files.isReadable(arguments.config())) {
             throw new StartRefusedException("the configuration file cannot be read: " + arguments.config());
         }
+
         LogOutput output = LogOutput.of(System.getenv());
         HomeLock lock = HomeLock.take(arguments.home());
         HomeDirectory.prepare(arguments.home(), processStart());
         ProcessLogging logging = ProcessLogging.start(arguments.home(), logback, output);
+        CompletableFuture<Void> loaded = EarlyLoading.start();
         FailureFile failure = new FailureFile(arguments.home());
         Consumer<String> onFailure = reason -> {
             logging.silenceConsole();
             ProcessOwner.tell(reason);
             failure.write(reason);
         };
-        LazyMBeans.install();
+
         NodeRun node = NodeRun.of(
                 arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "gregor-stop"));
-        node.start(RecentLogReader::offer);
+        node.start(context -> {
+            RecentLogReader.offer(context);
+            loaded.join();
+        });
         logging.reload().ifPresent(node::offer);
         return node.awaitEnd();
     }
