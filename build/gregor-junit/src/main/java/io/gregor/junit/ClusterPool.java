@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,8 +54,10 @@ final class ClusterPool {
             if (nodes.shape.equals(shape) && idle.remove(nodes)) {
                 Lease lease = new Lease(nodes, limit);
                 try {
-                    wipe(lease);
-                    lease.create(topics);
+                    lease.client.connected(() -> {
+                        wipe(lease);
+                        lease.create(topics);
+                    });
                     return Optional.of(lease);
                 } catch (IllegalArgumentException | IllegalStateException unfit) {
                     System.getLogger(GregorCluster.class.getName())
@@ -61,6 +65,7 @@ final class ClusterPool {
                                     System.Logger.Level.INFO,
                                     "a new cluster starts, since that of an earlier test is unfit: "
                                             + unfit.getMessage());
+                    lease.end();
                     discard(nodes);
                 }
             }
@@ -69,14 +74,27 @@ final class ClusterPool {
     }
 
     private void wipe(Lease lease) {
-        Client client = lease.client;
         lease.heal();
-        Set<String> state = lease.get("the settings", client::lastingState);
+        Set<String> state = lastingState(lease, () -> {
+            lease.await("the deletion of groups", lease.client::deleteGroups);
+            deleteTopics(lease);
+        });
         if (!state.equals(untouched.get(lease.nodes))) {
             throw new IllegalStateException("it has " + state + " instead of " + untouched.get(lease.nodes));
         }
-        lease.await("the deletion of groups", client::deleteGroups);
-        deleteTopics(lease);
+    }
+
+    /** Reads it on another thread, beside steps that change only topics and groups. */
+    private static Set<String> lastingState(Lease lease, Runnable meanwhile) {
+        CompletableFuture<Set<String>> state = CompletableFuture.supplyAsync(
+                () -> lease.get("the settings", lease.client::lastingState),
+                task -> new Thread(() -> lease.client.connected(task), "gregor-junit-state").start());
+        meanwhile.run();
+        try {
+            return state.join();
+        } catch (CompletionException failed) {
+            throw new IllegalStateException(failed.getMessage(), failed);
+        }
     }
 
     private static void deleteTopics(Lease lease) {
@@ -97,10 +115,14 @@ final class ClusterPool {
             try {
                 lease.nodes.launch();
                 workspace().loader().warmUp();
-                prepare(lease);
-                lease.create(topics);
+                lease.client.connected(() -> {
+                    prepare(lease);
+                    untouched.put(lease.nodes, lastingState(lease, () -> lease.create(topics)));
+                    lease.await("the topic of the groups", lease.client::prepareGroups);
+                });
                 return lease;
             } catch (IOException | RuntimeException fault) {
+                lease.end();
                 discard(lease.nodes);
                 throw fault;
             }
@@ -109,7 +131,7 @@ final class ClusterPool {
         }
     }
 
-    private void prepare(Lease lease) {
+    private static void prepare(Lease lease) {
         Nodes nodes = lease.nodes;
         lease.run(nodes.brokers());
         if (!nodes.shape.plugins().isEmpty()) {
@@ -122,7 +144,6 @@ final class ClusterPool {
             lease.create(List.of(new Client.NewTopic("gregor-junit-start", 1, Map.of())));
             deleteTopics(lease);
         }
-        untouched.put(nodes, lease.get("the settings", lease.client::lastingState));
     }
 
     private synchronized Workspace workspace() throws IOException {

@@ -28,12 +28,15 @@ final class Node {
 
     private static final String REFUSAL = "gregor: ";
 
-    /** A killed JVM would leave its file of counters. {@code -Xshare} keeps the script from asking for a class archive. */
+    /**
+     * A killed JVM would leave its file of counters. {@code -Xshare} keeps the script from asking for a class archive.
+     * The start makes many reflective calls, too few each to earn a generated class.
+     */
     private static final Map<String, String> JVM = Map.of(
             "GREGOR_HEAP_OPTS",
             Program.SMALL_HEAP,
             "GREGOR_OPTS",
-            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -Xshare:auto");
+            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -Xshare:auto -Dsun.reflect.inflationThreshold=1000");
 
     enum State {
         STOPPED,

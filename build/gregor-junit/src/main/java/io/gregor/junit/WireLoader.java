@@ -4,11 +4,13 @@ import io.gregor.junit.client.Client;
 import io.gregor.testkit.NodeProcess;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -19,6 +21,37 @@ import java.util.function.Supplier;
 final class WireLoader extends URLClassLoader {
     private static final ClassLoader TEST = WireLoader.class.getClassLoader();
     private static final String WIRE = "io.gregor.junit.wire.";
+
+    private static final List<String> OF_WIRE = List.of(
+            "common.protocol.Errors",
+            "common.message.MetadataResponseData",
+            "common.message.CreateTopicsResponseData",
+            "common.message.DescribeConfigsResponseData");
+
+    /** Each of these draws in many others. */
+    private static final List<String> OF_CLIENTS = List.of(
+            "common.protocol.ApiKeys",
+            "common.protocol.Errors",
+            "common.requests.AbstractRequest",
+            "common.requests.AbstractResponse",
+            "clients.producer.ProducerConfig",
+            "clients.producer.KafkaProducer",
+            "clients.producer.internals.Sender",
+            "clients.producer.internals.RecordAccumulator",
+            "clients.producer.internals.TransactionManager",
+            "clients.NetworkClient",
+            "common.network.Selector",
+            "common.network.ChannelBuilders",
+            "common.metrics.Metrics",
+            "common.telemetry.internals.ClientTelemetryReporter",
+            "shaded.io.opentelemetry.proto.resource.v1.Resource",
+            "shaded.io.opentelemetry.proto.common.v1.KeyValue",
+            "clients.consumer.ConsumerConfig",
+            "clients.consumer.KafkaConsumer",
+            "clients.consumer.internals.ClassicKafkaConsumer",
+            "clients.consumer.internals.ConsumerCoordinator",
+            "clients.consumer.internals.ConsumerProtocol",
+            "clients.consumer.internals.Fetcher");
 
     WireLoader(Path distribution) throws IOException {
         super("gregor-junit", new URL[0], getPlatformClassLoader());
@@ -43,27 +76,22 @@ final class WireLoader extends URLClassLoader {
     }
 
     /**
-     * Kafka's tables of messages and settings take about a second to load, here and in the application's client. The test's
+     * Kafka's tables of messages and settings take about a second to load in the application's client. The test's
      * thread has that time while the nodes start.
      */
     void warmUp() {
-        load(this, "common.protocol.ApiKeys", "common.protocol.Errors", "common.requests.AbstractResponse");
-        load(
-                TEST,
-                "common.protocol.ApiKeys",
-                "common.protocol.Errors",
-                "common.requests.AbstractResponse",
-                "clients.producer.ProducerConfig",
-                "clients.producer.KafkaProducer");
+        load(this, OF_WIRE);
+        load(TEST, OF_CLIENTS);
+        ManagementFactory.getPlatformMBeanServer();
     }
 
-    private static void load(ClassLoader loader, String... names) {
-        try {
-            for (String name : names) {
+    private static void load(ClassLoader loader, List<String> names) {
+        for (String name : names) {
+            try {
                 Class.forName("org.apache.kafka." + name, true, loader);
+            } catch (ClassNotFoundException | LinkageError absent) {
+                // The application has another client, or none.
             }
-        } catch (ClassNotFoundException | LinkageError absent) {
-            // The application has another client, or none.
         }
     }
 

@@ -3,6 +3,7 @@ package io.gregor.testkit;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -14,14 +15,19 @@ import java.util.zip.ZipInputStream;
 public final class Folders {
     private Folders() {}
 
-    /** Unpacks an archive of this project's own build, and closes the stream. */
+    /** Unpacks an archive of this project's own build without its many licenses, and closes the stream. */
     public static void unzip(InputStream archive, Path folder) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(archive, 256 * 1024))) {
+        byte[] buffer = new byte[256 * 1024];
+        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(archive))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = folder.resolve(entry.getName());
-                if (!entry.isDirectory()) {
+                if (!entry.isDirectory() && !entry.getName().startsWith("licenses/")) {
                     Files.createDirectories(file.getParent());
-                    Files.copy(zip, file);
+                    try (OutputStream out = Files.newOutputStream(file)) {
+                        for (int count = zip.read(buffer); count > 0; count = zip.read(buffer)) {
+                            out.write(buffer, 0, count);
+                        }
+                    }
                 }
             }
         }

@@ -72,4 +72,10 @@ public interface Client {
 
     /** What a wipe does not undo: dynamic settings, quotas, users, ACLs and open transactions. */
     Set<String> lastingState();
+
+    /** Has the topic of the groups created, and does not wait for it. The first consumer would back off meanwhile. */
+    void prepareGroups();
+
+    /** Runs steps whose calls on this thread share one connection to each broker. */
+    void connected(Runnable steps);
 }

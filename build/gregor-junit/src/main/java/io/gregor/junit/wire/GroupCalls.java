@@ -39,6 +39,11 @@ record GroupCalls(Brokers brokers, TopicCalls topics) {
                 .nodeId());
     }
 
+    void prepare() {
+        FindCoordinatorRequestData request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("any"));
+        brokers.call(brokers.any(), request, ApiMessage.class, Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
     private List<ListedGroup> listed(int broker) {
         return brokers.call(broker, new ListGroupsRequestData(), ListGroupsResponseData.class)
                 .groups();

@@ -34,7 +34,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Utils;
 
@@ -129,7 +128,8 @@ record RecordCalls(Brokers brokers, TopicCalls topics) {
     private static long collect(FetchResponseData.PartitionData data, long from, List<Client.Stored> all) {
         AbortedBatches aborted = new AbortedBatches(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
         long next = from;
-        for (RecordBatch batch : FetchResponse.recordsOrFail(data).batches()) {
+        for (RecordBatch batch :
+                ((MemoryRecords) Objects.requireNonNullElse(data.records(), MemoryRecords.EMPTY)).batches()) {
             next = batch.nextOffset();
             if (!aborted.isAborted(batch) && !batch.isControlBatch()) {
                 for (Record record : batch) {

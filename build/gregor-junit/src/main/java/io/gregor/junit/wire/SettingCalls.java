@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
@@ -30,7 +29,6 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.DescribeAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.resource.PatternType;
@@ -101,12 +99,18 @@ record SettingCalls(Brokers brokers) {
         brokers.call(any, new DescribeUserScramCredentialsRequestData(), DescribeUserScramCredentialsResponseData.class)
                 .results()
                 .forEach(one -> facts.add("user=" + one.user()));
-        DescribeAclsRequestData acls =
-                new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data();
-        DescribeAclsResponse.aclBindings(
-                        brokers.call(any, acls, DescribeAclsResponseData.class, Errors.SECURITY_DISABLED)
-                                .resources())
-                .forEach(acl -> facts.add("acl=" + acl));
+        DescribeAclsRequestData acls = new DescribeAclsRequestData()
+                .setResourceTypeFilter(ResourceType.ANY.code())
+                .setResourceNameFilter(null)
+                .setPatternTypeFilter(PatternType.ANY.code())
+                .setPrincipalFilter(null)
+                .setHostFilter(null)
+                .setOperation(AclOperation.ANY.code())
+                .setPermissionType(AclPermissionType.ANY.code());
+        for (var resource : brokers.call(any, acls, DescribeAclsResponseData.class, Errors.SECURITY_DISABLED)
+                .resources()) {
+            DescribeAclsResponse.aclBindings(List.of(resource)).forEach(acl -> facts.add("acl=" + acl));
+        }
         return facts;
     }
 

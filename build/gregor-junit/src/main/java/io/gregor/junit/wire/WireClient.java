@@ -21,6 +21,7 @@ import org.apache.kafka.metadata.storage.Formatter;
 
 /** The one class of this package that the test's class loader asks for. Shared: any thread. */
 public final class WireClient implements Client {
+    private final Brokers brokers;
     private final TopicCalls topics;
     private final RecordCalls records;
     private final GroupCalls groups;
@@ -33,7 +34,7 @@ public final class WireClient implements Client {
      * @param password empty if that listener has no login
      */
     public WireClient(Supplier<Map<Integer, Integer>> ports, String password) {
-        Brokers brokers = new Brokers(ports, password);
+        brokers = new Brokers(ports, password);
         topics = new TopicCalls(brokers);
         records = new RecordCalls(brokers, topics);
         groups = new GroupCalls(brokers, topics);
@@ -158,5 +159,15 @@ public final class WireClient implements Client {
     @Override
     public Set<String> lastingState() {
         return settings.lastingState();
+    }
+
+    @Override
+    public void connected(Runnable steps) {
+        brokers.connected(steps);
+    }
+
+    @Override
+    public void prepareGroups() {
+        groups.prepare();
     }
 }
