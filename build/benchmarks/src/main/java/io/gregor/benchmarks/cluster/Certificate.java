@@ -29,7 +29,9 @@ public record Certificate(Options options) {
     String nodeSettings() {
         return String.join(
                 "\n",
-                "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL",
+                "ssl.truststore.type=PKCS12",
+                "ssl.truststore.location=" + file(),
+                "ssl.truststore.password=" + PASSWORD,
                 "ssl.keystore.type=PKCS12",
                 "ssl.keystore.location=" + file(),
                 "ssl.keystore.password=" + PASSWORD,

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,9 @@ public record Cluster(Target target, Shape shape, Options options) {
         } else {
             Steps.progress(target + ": starting nodes=" + shape.ids.size() + " in " + options.path("--dir"));
             stop();
+            if (shape.hasTls() || shape.hasLogins()) {
+                new Certificate(options).createIfMissing();
+            }
             Steps.atOnce(nodes(), Node::format);
             Steps.atOnce(nodes(), Node::start);
         }
@@ -147,8 +151,14 @@ public record Cluster(Target target, Shape shape, Options options) {
                     await("the first writes to topic=" + name, producers::tryOnce);
                 }
             }
-            await("full ISRs of topic=" + name, () -> isInSync(admin, name));
+            awaitInSync(name);
             return partitions;
+        }
+    }
+
+    public void awaitInSync(String topic) {
+        try (Admin admin = admin()) {
+            await("full ISRs of topic=" + topic, () -> isInSync(admin, topic));
         }
     }
 
@@ -189,7 +199,7 @@ public record Cluster(Target target, Shape shape, Options options) {
         });
     }
 
-    private Admin admin() {
+    public Admin admin() {
         return admin(Duration.ofMinutes(2));
     }
 
@@ -197,7 +207,9 @@ public record Cluster(Target target, Shape shape, Options options) {
         List<String> servers =
                 nodes().stream().map(node -> Node.HOST + ":" + node.port()).toList();
         int timeoutMs = (int) timeout.toMillis();
-        return Admin.create(Map.of(
+        Map<String, Object> settings =
+                shape.hasLogins() ? new Logins(options).clientSettings(Logins.ADMIN) : new HashMap<>();
+        settings.putAll(Map.of(
                 "bootstrap.servers",
                 servers,
                 "reconnect.backoff.max.ms",
@@ -206,5 +218,6 @@ public record Cluster(Target target, Shape shape, Options options) {
                 timeoutMs,
                 "default.api.timeout.ms",
                 timeoutMs));
+        return Admin.create(settings);
     }
 }

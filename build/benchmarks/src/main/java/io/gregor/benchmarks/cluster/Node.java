@@ -16,6 +16,8 @@ public record Node(Target target, Shape shape, int id, Options options) {
     public static final String HOST = "127.0.0.1";
 
     private static final int PORTS_OF_A_KIND = 3;
+    private static final String PROTOCOLS =
+            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL\n";
 
     public Path home() {
         return options.path("--dir").resolve(target + "-" + shape.homeName + "-" + id);
@@ -49,7 +51,8 @@ public record Node(Target target, Shape shape, int id, Options options) {
         String voters = shape.ids.stream()
                 .map(voter -> voter + "@" + HOST + ":" + new Node(target, shape, voter, options).controllerPort())
                 .collect(Collectors.joining(","));
-        String listeners = "PLAINTEXT://" + HOST + ":" + port() + ",CONTROLLER://" + HOST + ":" + controllerPort();
+        String listeners = (shape.hasLogins() ? "SASL_SSL://" : "PLAINTEXT://") + HOST + ":" + port() + ",CONTROLLER://"
+                + HOST + ":" + controllerPort();
         return String.join(
                 "\n",
                 "process.roles=broker,controller",
@@ -59,7 +62,8 @@ public record Node(Target target, Shape shape, int id, Options options) {
                 "controller.quorum.voters=" + voters,
                 "log.dirs=" + logDirectory(),
                 shape.ids.size() == 1 ? "offsets.topic.replication.factor=1" : "min.insync.replicas=2",
-                shape.hasTls() ? new Certificate(options).nodeSettings() : "");
+                shape.hasTls() ? PROTOCOLS + new Certificate(options).nodeSettings() : "",
+                shape.hasLogins() ? new Logins(options).nodeSettings() : "");
     }
 
     /** Makes sure that the ports are free or this node's, because the loads delete the topics that they find. */
@@ -82,9 +86,7 @@ public record Node(Target target, Shape shape, int id, Options options) {
         Utils.delete(home().toFile());
         Files.createDirectories(home().resolve("logs"));
         Files.writeString(config(), settings());
-        if (shape.hasTls()) {
-            new Certificate(options).createIfMissing();
-        }
+
         target.format(options, process(), config());
     }
 

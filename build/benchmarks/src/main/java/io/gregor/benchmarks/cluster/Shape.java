@@ -8,7 +8,9 @@ public enum Shape {
     /** One node that is warmed up once and serves many loads. */
     WARM_NODE("warm", 30, 1),
     /** One node that its load starts and stops. */
-    FRESH_NODE("fresh", 60, 1);
+    FRESH_NODE("fresh", 60, 1),
+    /** Three nodes with {@link Logins}, which raw sockets cannot use. */
+    SECURED_NODES("secured", 90, 1, 2, 3);
 
     final String homeName;
     final int portOffset;
@@ -18,6 +20,10 @@ public enum Shape {
         this.homeName = homeName;
         this.portOffset = portOffset;
         this.ids = List.of(ids);
+    }
+
+    public boolean hasLogins() {
+        return this == SECURED_NODES;
     }
 
     boolean hasTls() {

@@ -71,8 +71,8 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
         }
         WrittenPages.discard(cluster, TOPIC);
         return variant.isPlain()
-                ? sample.withBulkFigures(Goal.atMost(0.7), Goal.atLeast(1.3))
-                : sample.withBulkFigures(Goal.NONE, Goal.NONE);
+                ? sample.withBulkFigures(Goal.atMost(0.5), Goal.atLeast(1.3))
+                : sample.withBulkFigures(Goal.atMost(0.6), Goal.NONE);
     }
 
     /** Sends until a limit is reached, waits for all acknowledgements, and returns the bytes of the values. */

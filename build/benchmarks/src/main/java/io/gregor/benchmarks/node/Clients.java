@@ -2,6 +2,7 @@ package io.gregor.benchmarks.node;
 
 import io.gregor.benchmarks.cluster.Certificate;
 import io.gregor.benchmarks.cluster.Cluster;
+import io.gregor.benchmarks.cluster.Logins;
 import io.gregor.benchmarks.cluster.Node;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,9 +16,13 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** Kafka's own clients for a cluster. All settings that are not named here have their defaults. Immutable. */
 record Clients(Cluster cluster, boolean usesTls) {
     KafkaProducer<byte[], byte[]> producer(int batchBytes, String compression) {
-        Map<String, Object> settings = settings();
-        settings.putAll(
+        return producer(
                 Map.of("acks", "all", "linger.ms", 5, "batch.size", batchBytes, "compression.type", compression));
+    }
+
+    KafkaProducer<byte[], byte[]> producer(Map<String, Object> own) {
+        Map<String, Object> settings = settings();
+        settings.putAll(own);
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -32,10 +37,20 @@ record Clients(Cluster cluster, boolean usesTls) {
         return consumer;
     }
 
+    /** It commits each second. */
+    KafkaConsumer<byte[], byte[]> member(String group) {
+        Map<String, Object> settings = settings();
+        settings.putAll(Map.of("group.id", group, "auto.commit.interval.ms", 1_000));
+        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
     private Map<String, Object> settings() {
         Node node = cluster.node(1);
         Map<String, Object> settings =
                 new HashMap<>(usesTls ? new Certificate(cluster.options()).clientSettings() : Map.of());
+        if (cluster.shape().hasLogins()) {
+            settings.putAll(new Logins(cluster.options()).clientSettings(Logins.APPLICATION));
+        }
         settings.put("bootstrap.servers", Node.HOST + ":" + (usesTls ? node.tlsPort() : node.port()));
         return settings;
     }

@@ -18,8 +18,8 @@ import java.util.Set;
  * growth. Owned by the main thread.
  */
 final class PartitionsLoad implements Load {
-    private static final Goal CREATION_GOAL = Goal.atMost(0.5);
-    private static final Goal RESTART_GOAL = Goal.atMost(0.4);
+    private static final Goal CREATION_GOAL = Goal.atMost(0.3);
+    private static final Goal RESTART_GOAL = Goal.atMost(0.3);
 
     private final ManyTopics many;
     private final ManyTopics some;
@@ -101,17 +101,20 @@ final class PartitionsLoad implements Load {
 
     private static Sample create(Cluster cluster, ManyTopics topics) throws Exception {
         Machine.settle(List.of(cluster));
+        double[] responseSeconds = new double[1];
         double[] leadersSeconds = new double[1];
         try (Caller caller = new Caller(cluster.node(1))) {
             Sample sample = Sample.of(cluster, () -> {
                 long startNs = System.nanoTime();
                 topics.create(caller);
+                responseSeconds[0] = Steps.secondsSince(startNs);
                 topics.awaitLeaders(caller);
                 leadersSeconds[0] = Steps.secondsSince(startNs);
                 topics.awaitLogs(caller);
                 return topics.partitions();
             });
-            return sample.with("until Metadata shows all leaders, s", leadersSeconds[0], CREATION_GOAL)
+            return sample.with("until the response, s", responseSeconds[0], Goal.atMost(1))
+                    .with("until Metadata shows all leaders, s", leadersSeconds[0])
                     .with("until all answer ListOffsets, s", sample.seconds(), CREATION_GOAL)
                     .with("CPU until then, s", sample.cpu().micros() / 1e6);
         }

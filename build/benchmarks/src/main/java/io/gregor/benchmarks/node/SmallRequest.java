@@ -10,7 +10,7 @@ import java.util.List;
 enum SmallRequest {
     API_VERSIONS("ApiVersions", 0.35),
     METADATA("Metadata", 0.35),
-    PRODUCE("Produce of 100 B", 0.45),
+    PRODUCE("Produce of 100 B", 0.3),
     FETCH("Fetch of 1 KB", 0.35);
 
     private static final String TOPIC = "small";

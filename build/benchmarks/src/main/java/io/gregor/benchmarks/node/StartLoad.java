@@ -58,7 +58,11 @@ final class StartLoad implements Load {
         Request produce = Request.produce(partitions.get(cluster), Request.ACKS_ALL, Request.SMALL_BATCH);
         try {
             return start(
-                    cluster.node(1), caller -> caller.await(produce), Goal.NONE, Goal.atMost(0.35), Goal.atMost(0.4));
+                    cluster.node(1),
+                    caller -> caller.await(produce),
+                    Goal.atMost(0.5),
+                    Goal.atMost(0.5),
+                    Goal.atMost(0.4));
         } finally {
             cluster.node(1).shutDown();
         }
