@@ -45,7 +45,6 @@ final class BundleStart {
                     ObjIntConsumer.class, exit, FrameworkUtil.asDictionary(Map.of(ExitRequest.PROPERTY, true)));
             context.addBundleListener(new ServiceUsageCleanup(framework));
             watch(context, new DistributionBundles(bundles));
-
             for (PlacedBundle bundle : bundles) {
                 install(context, bundle);
             }

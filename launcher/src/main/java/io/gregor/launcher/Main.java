@@ -56,7 +56,6 @@ public final class Main {
         if (!Files.isReadable(arguments.config())) {
             throw new StartRefusedException("the configuration file cannot be read: " + arguments.config());
         }
-
         LogOutput output = LogOutput.of(System.getenv());
         HomeLock lock = HomeLock.take(arguments.home());
         HomeDirectory.prepare(arguments.home(), processStart());
@@ -68,7 +67,6 @@ public final class Main {
             ProcessOwner.tell(reason);
             failure.write(reason);
         };
-
         NodeRun node = NodeRun.of(
                 arguments, distribution, lock, new ProcessOwner(!output.isJson(), STOP_LIMIT, onFailure, System::exit));
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "gregor-stop"));

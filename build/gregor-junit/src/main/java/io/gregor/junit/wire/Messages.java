@@ -112,7 +112,10 @@ final class Messages {
     private static ApiMessage emptyResponse(ApiMessage request) {
         String name = request.getClass().getPackageName() + "." + api(request) + "ResponseData";
         try {
-            return (ApiMessage) Class.forName(name).getConstructor().newInstance();
+            return Class.forName(name)
+                    .asSubclass(ApiMessage.class)
+                    .getConstructor()
+                    .newInstance();
         } catch (ReflectiveOperationException changed) {
             throw new LinkageError("this version of Kafka has no class=" + name, changed);
         }
