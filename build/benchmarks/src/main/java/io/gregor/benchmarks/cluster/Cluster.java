@@ -151,15 +151,19 @@ public record Cluster(Target target, Shape shape, Options options) {
                     await("the first writes to topic=" + name, producers::tryOnce);
                 }
             }
-            awaitInSync(name);
+            awaitInSync(admin, name);
             return partitions;
         }
     }
 
     public void awaitInSync(String topic) {
         try (Admin admin = admin()) {
-            await("full ISRs of topic=" + topic, () -> isInSync(admin, topic));
+            awaitInSync(admin, topic);
         }
+    }
+
+    private void awaitInSync(Admin admin, String topic) {
+        await("full ISRs of topic=" + topic, () -> isInSync(admin, topic));
     }
 
     /** A cluster that has lost a follower does less work, and its figures mean nothing. */

@@ -35,26 +35,16 @@ public final class NodeBenchmark {
                     "contracts"),
             Set.of("--baseline", "--cases"),
             Map.of(
-                    "--runs",
-                    new Options.Range(3, 1, 1_000),
-                    "--window-ms",
-                    new Options.Range(1_000, 10, 600_000),
-                    "--window-mb",
-                    new Options.Range(256, 8, 4_000),
-                    "--warmup-percent",
-                    new Options.Range(100, 0, 10_000),
-                    "--rate",
-                    new Options.Range(0, 1, 1_000_000),
-                    "--mix-rate",
-                    new Options.Range(1_000, 20, 1_000_000),
-                    "--groups",
-                    new Options.Range(1_000, 10, 10_000),
-                    "--idle-connections",
-                    new Options.Range(10_000, 10, 25_000),
-                    "--partitions",
-                    new Options.Range(5_000, 10, 9_000),
-                    "--port",
-                    new Options.Range(14_100, 1_024, 65_000)));
+                    "--runs", new Options.Range(3, 1, 1_000),
+                    "--window-ms", new Options.Range(1_000, 10, 600_000),
+                    "--window-mb", new Options.Range(256, 8, 4_000),
+                    "--warmup-percent", new Options.Range(100, 0, 10_000),
+                    "--rate", new Options.Range(0, 1, 1_000_000),
+                    "--mix-rate", new Options.Range(1_000, 20, 1_000_000),
+                    "--groups", new Options.Range(1_000, 10, 10_000),
+                    "--idle-connections", new Options.Range(10_000, 10, 25_000),
+                    "--partitions", new Options.Range(5_000, 10, 9_000),
+                    "--port", new Options.Range(14_100, 1_024, 65_000)));
 
     private NodeBenchmark() {}
 

@@ -114,7 +114,7 @@ final class PartitionsLoad implements Load {
                 return topics.partitions();
             });
             return sample.with("until the response, s", responseSeconds[0], Goal.atMost(1))
-                    .with("until Metadata shows all leaders, s", leadersSeconds[0])
+                    .with("until Metadata shows all leaders, s", leadersSeconds[0], Goal.atMost(0.5))
                     .with("until all answer ListOffsets, s", sample.seconds(), CREATION_GOAL)
                     .with("CPU until then, s", sample.cpu().micros() / 1e6);
         }

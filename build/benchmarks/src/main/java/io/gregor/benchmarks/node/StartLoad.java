@@ -61,7 +61,7 @@ final class StartLoad implements Load {
                     cluster.node(1),
                     caller -> caller.await(produce),
                     Goal.atMost(0.5),
-                    Goal.atMost(0.5),
+                    Goal.atMost(0.35),
                     Goal.atMost(0.4));
         } finally {
             cluster.node(1).shutDown();
