@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -23,7 +24,7 @@ public final class Folders {
                 Path file = folder.resolve(entry.getName());
                 if (!entry.isDirectory() && !entry.getName().startsWith("licenses/")) {
                     Files.createDirectories(file.getParent());
-                    try (OutputStream out = Files.newOutputStream(file)) {
+                    try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
                         for (int count = zip.read(buffer); count > 0; count = zip.read(buffer)) {
                             out.write(buffer, 0, count);
                         }

@@ -54,7 +54,11 @@ final class Messages {
         connection.sendBytes(RawClient.frame(bytes(header, isFlexible ? 2 : 1), bytes(request, version))
                 .array());
         ByteBufferAccessor frame = new ByteBufferAccessor(connection.readFrame());
-        new ResponseHeaderData().read(frame, (short) (isFlexible ? 1 : 0));
+        int answered = new ResponseHeaderData(frame, (short) (isFlexible ? 1 : 0)).correlationId();
+        if (answered != header.correlationId()) {
+            throw new IllegalStateException("the response to " + api(request) + " has correlationId=" + answered
+                    + " instead of " + header.correlationId());
+        }
         ApiMessage response = emptyResponse(request);
         response.read(frame, version);
         return response;
