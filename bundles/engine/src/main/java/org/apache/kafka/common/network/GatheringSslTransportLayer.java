@@ -5,10 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SelectionKey;
 import javax.net.ssl.SSLEngine;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's TLS layer, with one write to the socket for several TLS records instead of one for each. It is in Kafka's
+ * Kafka's TLS layer, with one read or write of the socket for several TLS records instead of one for each. It is in Kafka's
  * package because the constructor of that layer is not public. Owned by the thread that serves the connection; that may
  * be another one at each call.
  */
@@ -28,10 +29,66 @@ public final class GatheringSslTransportLayer extends SslTransportLayer {
     /** Records that the socket did not take. They precede the one that Kafka's layer may hold. */
     private @Nullable ByteBuffer unsent;
 
+    /** Records that were read ahead. They are in the thread's buffer during a read, and on the heap after it. */
+    private ByteBuffer unread = ByteUtils.EMPTY_BUF;
+
+    /** Where the present read puts the plain text. */
+    private @Nullable ByteBuffer target;
+
+    /** Whether the present read has emptied the socket. Kafka's layer would ask it once more. */
+    private boolean isSocketEmpty;
+
     /** Takes the arguments of {@link SslTransportLayer#create}. */
     public GatheringSslTransportLayer(
             String channelId, SelectionKey key, SSLEngine engine, ChannelMetadataRegistry registry) {
         super(channelId, key, engine, registry);
+    }
+
+    @Override
+    public int read(ByteBuffer plain) throws IOException {
+        target = plain;
+        isSocketEmpty = false;
+        try {
+            return super.read(plain);
+        } finally {
+            target = null;
+            if (!unread.hasRemaining()) {
+                unread = ByteUtils.EMPTY_BUF;
+            } else if (unread.isDirect()) {
+                unread = copy(unread);
+            }
+        }
+    }
+
+    @Override
+    public boolean hasBytesBuffered() {
+        return unread.hasRemaining() || super.hasBytesBuffered();
+    }
+
+    /** Kafka's layer calls this to fill its buffer, which has room for one record. */
+    @Override
+    protected int readFromSocketChannel() throws IOException {
+        ByteBuffer plain = target;
+        if (plain == null) {
+            return super.readFromSocketChannel();
+        }
+        ByteBuffer record = netReadBuffer();
+        if (!unread.hasRemaining() && !isSocketEmpty) {
+            int wanted = Math.min(GATHERED_BYTES, Math.max(record.remaining(), plain.remaining() - record.position()));
+            ByteBuffer buffer = BUFFERS.get().clear().limit(wanted);
+            try {
+                if (socketChannel().read(buffer) < 0) {
+                    return -1;
+                }
+                isSocketEmpty = buffer.hasRemaining();
+            } finally {
+                unread = buffer.flip();
+            }
+        }
+        int count = Math.min(unread.remaining(), record.remaining());
+        record.put(unread.slice(unread.position(), count));
+        unread.position(unread.position() + count);
+        return count;
     }
 
     @Override
@@ -99,11 +156,15 @@ public final class GatheringSslTransportLayer extends SslTransportLayer {
             return super.flush(buffer.flip());
         } finally {
             if (buffer.hasRemaining()) {
-                unsent = ByteBuffer.allocate(buffer.remaining()).put(buffer).flip();
+                unsent = copy(buffer);
                 gathered = null;
             }
             buffer.clear();
         }
+    }
+
+    private static ByteBuffer copy(ByteBuffer rest) {
+        return ByteBuffer.allocate(rest.remaining()).put(rest).flip();
     }
 
     private boolean sendUnsent() throws IOException {

@@ -2,8 +2,10 @@ package io.gregor.security.tls.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.gregor.testing.Fake;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server's layer gathers its records, and Kafka's own layer reads them. One thread drives both. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class GatheredWritesTest {
+class GatheredRecordsTest {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
     private static final ChannelMetadataRegistry FACTS =
             Fake.of(ChannelMetadataRegistry.class, (proxy, method, arguments) -> null);
@@ -118,6 +120,70 @@ class GatheredWritesTest {
             pairs.get(i).finish(received.get(i));
             assertThat(received.get(i).array()).isEqualTo(sent);
         }
+    }
+
+    @Test
+    void fourRecordsTakeOneRead() throws IOException {
+        Pair pair = connect(200_000);
+        int sent = pair.client.write(ByteBuffer.allocate(3 * RECORD_BYTES + 1_000));
+        await().until(() ->
+                pair.server.socketChannel().socket().getInputStream().available() > sent);
+        Path reads = folder.resolve("reads.jfr");
+
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.SocketRead").withoutThreshold();
+            recording.start();
+            assertThat(pair.server.read(ByteBuffer.allocate(100_000))).isEqualTo(sent);
+            recording.dump(reads);
+        }
+
+        assertThat(RecordingFile.readAllEvents(reads))
+                .filteredOn(read -> read.getEventType().getName().equals("jdk.SocketRead"))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 20_000, 300_000})
+    void connectionsOfOneThreadGetTheirOwnBytesWhenReadOnlyAsReported(int mostBytes) throws IOException {
+        Random random = new Random(mostBytes);
+        List<Pair> pairs = List.of(connect(100_000), connect(100_000));
+        List<ByteBuffer> sent = List.of(ByteBuffer.allocate(1_000_000), ByteBuffer.allocate(1_000_000));
+        List<ByteBuffer> received = List.of(ByteBuffer.allocate(1_000_000), ByteBuffer.allocate(1_000_000));
+        sent.forEach(bytes -> random.nextBytes(bytes.array()));
+
+        while (received.stream().anyMatch(bytes -> bytes.position() < bytes.capacity())) {
+            int turn = random.nextInt(2);
+            SslTransportLayer server = pairs.get(turn).server;
+            pairs.get(turn).client.write(next(sent.get(turn), random.nextInt(100_000)));
+            if (server.hasBytesBuffered()
+                    || server.socketChannel().socket().getInputStream().available() > 0) {
+                server.read(next(received.get(turn), 1 + random.nextInt(mostBytes)));
+            }
+        }
+
+        assertThat(received)
+                .map(ByteBuffer::array)
+                .containsExactly(sent.get(0).array(), sent.get(1).array());
+    }
+
+    private static ByteBuffer next(ByteBuffer all, int bytes) {
+        return all.limit(Math.min(all.capacity(), all.position() + bytes));
+    }
+
+    @Test
+    void bytesBeforeACloseArriveAndThenItsEnd() throws IOException {
+        Pair pair = connect(100_000);
+        int sent = pair.client.write(ByteBuffer.allocate(40_000));
+        pair.client.socketChannel().shutdownOutput();
+        ByteBuffer received = ByteBuffer.allocate(100_000);
+
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        pair.server.read(received);
+                    }
+                })
+                .isInstanceOf(EOFException.class);
+        assertThat(received.position()).isEqualTo(sent);
     }
 
     @Test
