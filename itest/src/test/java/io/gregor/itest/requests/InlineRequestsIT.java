@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
@@ -64,8 +65,12 @@ class InlineRequestsIT {
             assertThat(handlerBytes(jmx, client, "synced", Compression.NONE)).isGreaterThan(2 * inline);
             assertThat(handlerBytes(jmx, client, "recompressed", Compression.NONE))
                     .isGreaterThan(2 * inline);
+            long gzip = handlerBytes(jmx, client, "plain", Compression.gzip().build());
+            assertThat(gzip).isGreaterThan(2 * inline);
             assertThat(handlerBytes(jmx, client, "plain", Compression.lz4().build()))
-                    .isGreaterThan(2 * inline);
+                    .isLessThan(gzip / 2);
+            assertThat(handlerBytes(jmx, client, "plain", Compression.zstd().build()))
+                    .isLessThan(gzip / 2);
             setLimit(0);
             assertThat(handlerBytes(jmx, client, "plain", Compression.NONE)).isGreaterThan(2 * inline);
         }
@@ -82,7 +87,8 @@ class InlineRequestsIT {
                 for (int id = 0; id < 4; id++) {
                     String value = (sent.size() + " ").repeat(1 << (round + id + 4));
                     sent.add(value);
-                    Compression compression = id == 3 ? Compression.lz4().build() : Compression.NONE;
+                    Compression compression = Compression.of(CompressionType.forId((round + id) % 5))
+                            .build();
                     SimpleRecord record = new SimpleRecord(value.getBytes(UTF_8));
                     (id % 2 == 0 ? first : second).send(produce("large", compression, record), id);
                 }

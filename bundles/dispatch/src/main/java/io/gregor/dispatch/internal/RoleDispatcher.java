@@ -43,6 +43,10 @@ import org.slf4j.LoggerFactory;
 public final class RoleDispatcher implements Dispatcher, RequestRouter {
     private static final Logger LOGGER = LoggerFactory.getLogger(RoleDispatcher.class);
 
+    /** Keeps the codecs' buffers, as a handler thread does. */
+    private static final ThreadLocal<RequestLocal> OF_PROCESSOR =
+            ThreadLocal.withInitial(RequestLocal::withThreadConfinedCaching);
+
     private final HandlerRegistry registry;
     private final RequestChannel channel;
     private final LongSupplier clockNs;
@@ -84,7 +88,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
      */
     boolean serveInline(DispatchedRequest request, ApiTable table, ServedApi api) {
         BoundHandler bound = Objects.requireNonNull(api.handler());
-        request.begin(RequestLocal.noCaching());
+        request.begin(OF_PROCESSOR.get());
         request.response().markInline();
         boolean isServed = bound.gate().enter() && serveIn(bound, request, table, 0);
         if (isServed) {

@@ -25,12 +25,23 @@ public final class FilteredWrites {
         if (filters != null) {
             for (TopicProduceData topic :
                     request.body(ProduceRequest.class).data().topicData()) {
-                if (!filters.areBrief(PlainAppends.name(topic, metadata.cache()))) {
+                String name = PlainAppends.name(topic, metadata.cache());
+                if (!filters.areBrief(name) || (filters.covers(name) && isCompressed(topic))) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    /** A filter that changes a record has its batch compressed again. */
+    private static boolean isCompressed(TopicProduceData topic) {
+        for (var partition : topic.partitionData()) {
+            if (!BatchHeaders.isUncompressed(partition.records())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Replaces each element by its result, and then runs {@code done}. A refused batch carries its refusal to the log. */

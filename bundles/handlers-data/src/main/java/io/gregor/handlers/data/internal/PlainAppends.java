@@ -5,6 +5,7 @@ import io.gregor.internal.replication.Replicas;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.record.BrokerCompressionType;
@@ -12,10 +13,12 @@ import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Recognizes a Produce request that only copies its batches into the page cache. It needs no codec, no sync and no
- * transaction coordinator. Immutable.
+ * Recognizes a Produce request that only checks its batches and copies them into the page cache. It needs little
+ * decompression, no compression, no sync and no transaction coordinator. Immutable.
  */
 public final class PlainAppends {
+    private static final long MAX_UNPACKED_BYTES = 2 * 1024 * 1024;
+
     private PlainAppends() {}
 
     /** Whether all appends of the request are plain, and few. */
@@ -24,14 +27,18 @@ public final class PlainAppends {
             return false;
         }
         int partitions = 0;
+        long unpackedBytes = 0;
         for (TopicProduceData topic : produce.data().topicData()) {
             partitions += topic.partitionData().size();
 
             if (partitions > InlineHandler.MAX_NAMED || !isPlain(name(topic, cache), topic, replicas)) {
                 return false;
             }
+            for (PartitionProduceData partition : topic.partitionData()) {
+                unpackedBytes += UnpackedSize.atMost(partition.records());
+            }
         }
-        return true;
+        return unpackedBytes <= MAX_UNPACKED_BYTES;
     }
 
     /** The topic's name; empty for an unknown id. */
@@ -43,10 +50,7 @@ public final class PlainAppends {
         for (PartitionProduceData partition : topic.partitionData()) {
             UnifiedLog log =
                     replicas.log(new TopicPartition(name, partition.index())).orElse(null);
-            if (log == null
-                    || !isPlain(log.config())
-                    || isEpochEmpty(log)
-                    || !BatchHeaders.isUncompressed(partition.records())) {
+            if (log == null || !isPlain(log.config(), partition.records()) || isEpochEmpty(log)) {
                 return false;
             }
         }
@@ -61,9 +65,10 @@ public final class PlainAppends {
                 .orElse(true);
     }
 
-    private static boolean isPlain(LogConfig config) {
+    private static boolean isPlain(LogConfig config, BaseRecords records) {
         return config.flushInterval == Long.MAX_VALUE
                 && (config.compressionType == BrokerCompressionType.PRODUCER
-                        || config.compressionType == BrokerCompressionType.UNCOMPRESSED);
+                        || (config.compressionType == BrokerCompressionType.UNCOMPRESSED
+                                && BatchHeaders.isUncompressed(records)));
     }
 }
