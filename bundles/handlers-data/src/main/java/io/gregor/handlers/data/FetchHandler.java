@@ -7,8 +7,10 @@ import io.gregor.handlers.data.internal.ByteQuotas;
 import io.gregor.handlers.data.internal.FetchResponseBuilder;
 import io.gregor.handlers.data.internal.FilteredFetch;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
+import io.gregor.handlers.data.internal.RecordFiltering;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.InlineHandler;
+import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -111,20 +114,57 @@ public final class FetchHandler implements InlineHandler {
         FetchResponseBuilder builder = new FetchResponseBuilder(
                 fetch.version(), session, new LeaderEndpoints(replicas, cache, context.listenerName));
         boolean isRefused = fetch.isFromFollower() && !mayFollow(context);
-        Runnable forceComplete = null;
-        if (fetch.isFromFollower() && !isRefused && session instanceof FetchContext.IncrementalFetchContext) {
-            forceComplete = replicas.fetchInSession(
-                    params(fetch, context, maxBytes),
-                    new SessionFetch(fetch.metadata(), session, changed, !forgotten.isEmpty()),
-                    (requested, read) -> respond(request, fetch, builder, requested, read));
-        } else {
-            List<PartitionFetch> requested = isRefused
-                    ? refuseAll(session, builder)
-                    : allowed(context, fetch.isFromFollower(), cache, session, builder);
-            forceComplete = read(request, fetch, builder, requested);
-        }
+        Supplier<@Nullable Runnable> readAll = () -> read(
+                request,
+                fetch,
+                builder,
+                isRefused
+                        ? refuseAll(session, builder)
+                        : allowed(context, fetch.isFromFollower(), cache, session, builder));
+        boolean skipsIdle = session instanceof FetchContext.IncrementalFetchContext
+                && (fetch.isFromFollower() ? !isRefused : fetch.replicaId() == FetchRequest.CONSUMER_REPLICA_ID);
+        Runnable forceComplete = skipsIdle
+                ? replicas.fetchInSession(
+                        params(fetch, context, maxBytes),
+                        new SessionFetch(
+                                fetch.metadata(),
+                                session,
+                                changed,
+                                forgotten,
+                                topics -> arePlain(request, topics),
+                                readAll),
+                        (requested, read) -> respondInSession(request, fetch, builder, requested, read))
+                : readAll.get();
         if (forceComplete != null) {
             request.onForceComplete(forceComplete);
+        }
+    }
+
+    /** Whether the consumer may read all these topics, and none has a record filter. The full read logs a denial. */
+    private boolean arePlain(Request request, Set<String> topics) {
+        for (String topic : topics) {
+            if (!metadata.cache().contains(topic)
+                    || !(authorization.isOpen()
+                            || authorization.isAllowed(
+                                    request.context(), AclOperation.READ, ResourceType.TOPIC, topic, true, false))) {
+                return false;
+            }
+        }
+        RecordFilters filters = RecordFiltering.of(request, metadata);
+        return filters == null || topics.stream().noneMatch(filters::covers);
+    }
+
+    private void respondInSession(
+            Request request,
+            FetchRequest fetch,
+            FetchResponseBuilder builder,
+            List<PartitionFetch> requested,
+            List<FetchPartitionData> read) {
+        Consumer<List<FetchPartitionData>> respond = sent -> respond(request, fetch, builder, requested, sent);
+        if (fetch.isFromFollower()) {
+            respond.accept(read);
+        } else {
+            new FilteredFetch(request, reader(fetch, request.context()), metadata, requested).filter(read, respond);
         }
     }
 
@@ -135,8 +175,8 @@ public final class FetchHandler implements InlineHandler {
         Consumer<List<FetchPartitionData>> done = respond;
         int limitBytes = maxBytes;
         if (!isOfReplica(fetch, request.context())) {
-            FilteredFetch filtered =
-                    new FilteredFetch(request, reader(fetch, request.context()), metadata, requested, builder);
+            FilteredFetch filtered = new FilteredFetch(request, reader(fetch, request.context()), metadata, requested);
+            filtered.beforeRead(builder);
             limitBytes = Math.min(limitBytes, filtered.maxBytes());
             done = read -> filtered.filter(read, respond);
         }

@@ -70,8 +70,10 @@ final class DataFixture {
             case "topicIdsToNames" ->
                 topics.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
             case "contains" ->
-                topics.containsKey(((TopicPartition) arguments[0]).topic())
-                        && ((TopicPartition) arguments[0]).partition() == 0;
+                arguments[0] instanceof String name
+                        ? topics.containsKey(name)
+                        : topics.containsKey(((TopicPartition) arguments[0]).topic())
+                                && ((TopicPartition) arguments[0]).partition() == 0;
             case "getAliveBrokerNode" -> Optional.of(new Node((int) arguments[0], "host", 9));
             default -> throw Fake.unexpected(method.getName());
         });

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -47,11 +48,13 @@ class FetchHandlerTest {
             Time.SYSTEM, new FetchSessionCache(List.of(new FetchSessionCacheShard(10, 1000, Integer.MAX_VALUE, 0))));
     private final List<FetchParams> params = new ArrayList<>();
     private @Nullable Runnable forceComplete;
+    private boolean wasPlain;
     private Errors outcome = Errors.NONE;
     private Records records = records("a");
 
     private final Replicas replicas = Fake.of(Replicas.class, (proxy, method, arguments) -> switch (method.getName()) {
         case "fetch" -> fetch((FetchParams) arguments[0], (List<?>) arguments[1], arguments[2]);
+        case "fetchInSession" -> fetchInSession((Replicas.SessionFetch) arguments[1]);
         case "fetchSessions" -> sessions;
         case "appliedMetadata" -> applied.metadata().cache();
         case "leader" -> new KnownLeader(7, 3);
@@ -81,6 +84,11 @@ class FetchHandlerTest {
         }
         ((Consumer<List<FetchPartitionData>>) done).accept(read);
         return null;
+    }
+
+    private @Nullable Runnable fetchInSession(Replicas.SessionFetch fetch) {
+        wasPlain = fetch.arePlain().test(Set.of("t"));
+        return fetch.readAll().get();
     }
 
     @AfterEach
@@ -209,6 +217,20 @@ class FetchHandlerTest {
 
         assertThat(second.responses()).isEmpty();
         assertThat(third.responses()).hasSize(1);
+    }
+
+    @Test
+    void consumerIsAuthorizedAtEachFetchOfItsSession() {
+        FetchMetadata second = FetchMetadata.newIncremental(
+                handle(request(13, FetchMetadata.INITIAL, partition("t"))).sessionId());
+        handle(request(13, second));
+        assertThat(wasPlain).isTrue();
+
+        fixture.authorization().deny("READ t");
+
+        assertThat(error(handle(request(13, second.nextIncremental())), 0))
+                .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(wasPlain).isFalse();
     }
 
     @Test

@@ -4,9 +4,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
@@ -90,17 +93,21 @@ public interface Replicas {
     record PartitionFetch(TopicIdPartition partition, FetchRequest.PartitionData request) {}
 
     /**
-     * A follower's incremental fetch, which {@link #fetchSessions} has accepted.
+     * An incremental fetch of a follower or a consumer, which {@link #fetchSessions} has accepted.
      *
      * @param context has all partitions of the session
      * @param changed the partitions that the request names
-     * @param forgets whether the request removes partitions from the session
+     * @param forgotten those that it removes from the session
+     * @param arePlain whether a consumer may read all these topics as they are stored
+     * @param readAll serves a consumer's fetch by {@link #fetch} instead, and returns its result
      */
     record SessionFetch(
             FetchMetadata metadata,
             FetchContext context,
             Map<TopicIdPartition, FetchRequest.PartitionData> changed,
-            boolean forgets) {}
+            List<TopicIdPartition> forgotten,
+            Predicate<Set<String>> arePlain,
+            Supplier<@Nullable Runnable> readAll) {}
 
     /** Receives the results of an append. */
     interface AppendListener {
@@ -191,9 +198,10 @@ public interface Replicas {
     Runnable fetch(FetchParams params, List<PartitionFetch> partitions, Consumer<List<FetchPartitionData>> done);
 
     /**
-     * Reads as {@link #fetch} does, but leaves out the partitions of which the follower has and knows everything.
+     * Reads as {@link #fetch} does, but leaves out the partitions of which the reader has and knows everything.
      *
-     * @param done called once, on any thread, with the partitions that were read and their results, in the same order
+     * @param done called once, on any thread, with the partitions that were read and their results, in the same order;
+     *     not if the fetch is left to {@code readAll}
      */
     @Nullable
     Runnable fetchInSession(

@@ -30,11 +30,11 @@ import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.partition.Purgatories;
 import io.gregor.replication.internal.partition.ReplicaMetrics;
 import io.gregor.replication.internal.request.FetchReader;
-import io.gregor.replication.internal.request.FollowerFetches;
 import io.gregor.replication.internal.request.OffsetLookup;
 import io.gregor.replication.internal.request.PartitionQueries;
 import io.gregor.replication.internal.request.RecordAppender;
 import io.gregor.replication.internal.request.RecordDeleter;
+import io.gregor.replication.internal.request.SessionFetches;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -95,7 +95,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final LeadershipChanges changes;
     private final RecordAppender appender;
     private final FetchReader reader;
-    private final FollowerFetches followerFetches;
+    private final SessionFetches sessionFetches;
     private final OffsetLookup offsetLookup;
     private final RecordDeleter deleter;
     private final PartitionQueries queries;
@@ -154,7 +154,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
                 metrics,
                 new ServiceQuota(quotas, ReplicationQuotas::leader),
                 selectors);
-        followerFetches = new FollowerFetches(broker, partitions, reader);
+        sessionFetches = new SessionFetches(broker, partitions, reader);
         offsetLookup = new OffsetLookup(broker, partitions);
         deleter = new RecordDeleter(broker, partitions);
         queries = new PartitionQueries(broker, partitions);
@@ -229,7 +229,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     void checkFollowers() {
         followerChecks.shrinkIsrs();
-        followerFetches.dropUnused();
+        sessionFetches.dropUnused();
     }
 
     void admitWaiting() {
@@ -296,7 +296,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     @Override
     public @Nullable Runnable fetchInSession(
             FetchParams params, SessionFetch fetch, BiConsumer<List<PartitionFetch>, List<FetchPartitionData>> done) {
-        return followerFetches.fetch(params, fetch, done);
+        return sessionFetches.fetch(params, fetch, done);
     }
 
     @Override

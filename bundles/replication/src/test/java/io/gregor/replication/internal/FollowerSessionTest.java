@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 class FollowerSessionTest extends LeaderFixture {
     private static final long UNTIL_NEXT_SCAN_MS = 100;
 
-    private SessionFollower two;
-    private SessionFollower three;
+    private SessionReader two;
+    private SessionReader three;
 
     @BeforeEach
     void openSessions() {
-        two = new SessionFollower(broker, 2, FIRST, SECOND);
-        three = new SessionFollower(broker, 3, FIRST, SECOND);
+        two = new SessionReader(broker, 2, FIRST, SECOND);
+        three = new SessionReader(broker, 3, FIRST, SECOND);
     }
 
     private void replicateOneRecord() {
@@ -199,7 +199,7 @@ class FollowerSessionTest extends LeaderFixture {
 
     @Test
     void newSessionOfAFollowerDropsTheCopyOfItsOldOne() {
-        new SessionFollower(broker, 2, FIRST);
+        new SessionReader(broker, 2, FIRST);
 
         assertThat(three.fetch()).isEmpty();
         assertThat(two.fetch()).as("a rebuilt copy reads all partitions").containsOnlyKeys(FIRST, SECOND);

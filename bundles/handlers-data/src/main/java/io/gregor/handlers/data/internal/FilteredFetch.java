@@ -24,23 +24,23 @@ public final class FilteredFetch {
     private final @Nullable RequestContext reader;
     private final ServedMetadata metadata;
     private final List<PartitionFetch> requested;
-    private final @Nullable RecordFilters atStart;
+    private @Nullable RecordFilters atStart;
     private boolean isFiltered;
     private boolean hasRefusals;
 
-    /** Moves the partitions whose filter is missing or out from {@code requested} to the builder's refusals. */
+    /** The reader is the user for whom a broker fetches, if any. */
     public FilteredFetch(
-            Request request,
-            @Nullable RequestContext reader,
-            ServedMetadata metadata,
-            List<PartitionFetch> requested,
-            FetchResponseBuilder builder) {
+            Request request, @Nullable RequestContext reader, ServedMetadata metadata, List<PartitionFetch> requested) {
         this.request = request;
         this.reader = reader;
         this.metadata = metadata;
         this.requested = requested;
+    }
+
+    /** Moves the partitions whose filter is missing or out from the requested ones to the builder's refusals. */
+    public void beforeRead(FetchResponseBuilder builder) {
         RecordFilters filters = currentFilters();
-        this.atStart = filters;
+        atStart = filters;
         if (filters != null) {
             hasRefusals = requested.removeIf(one -> {
                 boolean isCovered = filters.covers(one.partition().topic());

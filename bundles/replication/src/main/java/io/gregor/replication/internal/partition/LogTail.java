@@ -34,22 +34,24 @@ final class LogTail {
             return new FetchDataInfo(end, MemoryRecords.EMPTY);
         }
         FetchDataInfo tail = from != null && from.log() == log && from.position().messageOffset == offset
-                ? between(log, from.position(), end, maxBytes)
+                ? between(log, from.position(), end, maxBytes, COPIED_BYTES)
                 : null;
         return tail != null ? tail : log.read(offset, maxBytes, FetchIsolation.LOG_END, minOneMessage);
     }
 
-    /** Null unless all records are in the active segment and fit. */
-    private static @Nullable FetchDataInfo between(
-            UnifiedLog log, LogOffsetMetadata from, LogOffsetMetadata end, int maxBytes) {
+    /** Null unless all records are in the active segment and fit. Up to {@code copiedBytes} are read at once. */
+    static @Nullable FetchDataInfo between(
+            UnifiedLog log, LogOffsetMetadata from, LogOffsetMetadata end, int maxBytes, int copiedBytes) {
         LogSegment segment = log.activeSegment();
         int bytes = end.relativePositionInSegment - from.relativePositionInSegment;
         if (from.segmentBaseOffset != segment.baseOffset()
+                || !from.onSameSegment(end)
+                || bytes <= 0
                 || bytes > maxBytes
                 || from.messageOffset < log.logStartOffset()) {
             return null;
         }
-        if (bytes > COPIED_BYTES) {
+        if (bytes > copiedBytes) {
             return new FetchDataInfo(from, segment.log().slice(from.relativePositionInSegment, bytes));
         }
         try {

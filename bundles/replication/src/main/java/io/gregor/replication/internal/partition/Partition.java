@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Partition implements TopicPartitionLog {
+    final CommittedTail committedTail = new CommittedTail();
     private final BrokerContext broker;
     private final TopicPartition topicPartition;
     private final Uuid topicId;

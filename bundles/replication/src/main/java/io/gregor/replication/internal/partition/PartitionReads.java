@@ -63,6 +63,10 @@ public final class PartitionReads {
                 data = FetchDataInfo.empty(request.fetchOffset);
             } else if (follower != null) {
                 data = follower.tail().read(log, request.fetchOffset, maxBytes, minOneMessage);
+            } else if (params.isolation == FetchIsolation.HIGH_WATERMARK
+                    && partition.leadership().isLocal()) {
+                data = partition.committedTail.read(
+                        log, partition.leadership().leaderEpoch(), request.fetchOffset, maxBytes, minOneMessage);
             } else {
                 data = log.read(request.fetchOffset, maxBytes, params.isolation, minOneMessage);
             }

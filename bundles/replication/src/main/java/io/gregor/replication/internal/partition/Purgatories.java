@@ -3,8 +3,6 @@ package io.gregor.replication.internal.partition;
 import io.gregor.engine.timer.TicklessTimer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -36,7 +34,8 @@ public final class Purgatories implements AutoCloseable {
     private final List<DelayedOperationPurgatory<?>> leaderPurgatories = new CopyOnWriteArrayList<>();
     private final List<DelayedOperationPurgatory<?>> unused = new ArrayList<>();
     private final List<Consumer<TopicPartitionOperationKey>> listeners = new CopyOnWriteArrayList<>();
-    private final Map<TopicPartitionOperationKey, List<Runnable>> logWatchers = new ConcurrentHashMap<>();
+    private final Watchers logEndWatchers = new Watchers();
+    private final Watchers highWatermarkWatchers = new Watchers();
 
     /** A purge interval is the number of completed operations that a purgatory keeps before it purges them. */
     public Purgatories(int brokerId, AbstractKafkaConfig config) {
@@ -119,37 +118,26 @@ public final class Purgatories implements AutoCloseable {
         }
     }
 
-    /**
-     * Adds a watcher that runs after each append to a leader's log, deletion of its records, or loss of the leadership.
-     * Unlike a delayed operation it stays until {@link #unwatchLog}.
-     */
-    public void watchLog(TopicPartitionOperationKey key, Runnable watcher) {
-        logWatchers.compute(key, (same, present) -> {
-            List<Runnable> watchers = present == null ? new CopyOnWriteArrayList<>() : present;
-            watchers.add(watcher);
-            return watchers;
-        });
+    /** They run after each append to a leader's log, deletion of its records, or loss of the leadership. */
+    public Watchers logEndWatchers() {
+        return logEndWatchers;
     }
 
-    public void unwatchLog(TopicPartitionOperationKey key, Runnable watcher) {
-        logWatchers.computeIfPresent(key, (same, watchers) -> {
-            watchers.remove(watcher);
-            return watchers.isEmpty() ? null : watchers;
-        });
+    /** They run after each move of a high watermark, or loss of the leadership. */
+    public Watchers highWatermarkWatchers() {
+        return highWatermarkWatchers;
     }
 
-    /** Runs the watchers of a log. */
+    /** Runs the {@link #logEndWatchers}. */
     public void logChanged(TopicPartitionOperationKey key) {
-        List<Runnable> watchers = logWatchers.get(key);
-        if (watchers != null) {
-            watchers.forEach(Runnable::run);
-        }
+        logEndWatchers.run(key);
     }
 
     /** Tries to complete the operations that wait for the high watermark. */
     public void highWatermarkMoved(TopicPartitionOperationKey key) {
         produces.checkAndComplete(key);
         fetches.checkAndComplete(key);
+        highWatermarkWatchers.run(key);
         deletions.checkAndComplete(key);
         notifyListeners(key);
     }
@@ -170,6 +158,7 @@ public final class Purgatories implements AutoCloseable {
         fetches.checkAndComplete(key);
         deletions.checkAndComplete(key);
         logChanged(key);
+        highWatermarkWatchers.run(key);
         leaderPurgatories.forEach(purgatory -> purgatory.checkAndComplete(key));
         notifyListeners(key);
     }

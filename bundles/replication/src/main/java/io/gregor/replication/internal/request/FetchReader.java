@@ -13,6 +13,7 @@ import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.partition.ReplicaMetrics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -85,19 +86,35 @@ public final class FetchReader {
     public @Nullable Runnable fetch(
             FetchParams params, List<PartitionFetch> requested, Consumer<List<FetchPartitionData>> done) {
         List<LogReadResult> results = read(params, requested, params.isFromFollower());
-        boolean isRemote = false;
-        for (int i = 0; i < results.size(); i++) {
-            isRemote |= results.get(i).info().delayedRemoteStorageFetch.isPresent();
-            markRequests(requested.get(i).partition().topic(), 1);
+        for (PartitionFetch one : requested) {
+            markRequests(one.partition().topic(), 1);
         }
-        if (isRemote && remote != null) {
-            return remote.read(params, requested, results, done);
+        if (isRemote(results)) {
+            return readRemote(params, requested, results, done);
         }
         if (requested.isEmpty() || isSettled(params, results)) {
             done.accept(responses(params, requested, results));
             return null;
         }
         return await(params, requested, results, done);
+    }
+
+    static boolean isRemote(List<LogReadResult> results) {
+        for (LogReadResult result : results) {
+            if (result.info().delayedRemoteStorageFetch.isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Nullable
+    Runnable readRemote(
+            FetchParams params,
+            List<PartitionFetch> requested,
+            List<LogReadResult> results,
+            Consumer<List<FetchPartitionData>> done) {
+        return Objects.requireNonNull(remote).read(params, requested, results, done);
     }
 
     /** Whether a fetch responds with the results of its first read. */

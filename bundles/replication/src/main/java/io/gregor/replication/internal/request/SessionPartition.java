@@ -16,9 +16,8 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of a {@link FollowerSession}. It is <em>idle</em> while reading it would tell neither broker anything:
- * the follower is in the ISR, is recorded at the log end offset, and was sent the present offsets. Owned by the thread
- * that has the session; any thread calls {@link #run}.
+ * One partition of a {@link SessionCopy}, with what its reader was sent last. Owned by the thread that has the session; any
+ * thread calls {@link #run}.
  */
 final class SessionPartition implements Runnable {
     private static final long NOT_SENT = -1;
@@ -84,28 +83,42 @@ final class SessionPartition implements Runnable {
     }
 
     void sent(FetchPartitionData response) {
-        boolean isAccepted = response.error == Errors.NONE && response.divergingEpoch.isEmpty();
+        boolean isAccepted = response.error == Errors.NONE
+                && response.divergingEpoch.isEmpty()
+                && response.preferredReadReplica.isEmpty();
         sentHighWatermark = isAccepted ? response.highWatermark : NOT_SENT;
         sentLogStartOffset = response.logStartOffset;
     }
 
+    /** Whether the reader is at the high watermark that it was sent, and only appends have changed the partition since. */
     @SuppressWarnings("ReferenceEquality") // each change makes a new Leadership
-    boolean isIdle() {
-        FetchRequest.PartitionData request = fetch.request();
-        return sentHighWatermark == request.fetchOffset
+    private boolean isUnchanged(UnifiedLog read) {
+        return sentHighWatermark != NOT_SENT
+                && sentHighWatermark == fetch.request().fetchOffset
                 && partition != null
-                && log != null
-                && isrMember != null
                 && partition.leadership() == leadership
-                && partition.log() == log
+                && partition.log() == read
+                && read.logStartOffset() == sentLogStartOffset;
+    }
+
+    /** Whether a consumer has and knows everything. */
+    boolean isConsumed() {
+        return log != null && isUnchanged(log) && log.highWatermark() == sentHighWatermark;
+    }
+
+    /** Whether a follower has and knows everything, is in the ISR, and is recorded at the log end offset. */
+    boolean isReplicated() {
+        FetchRequest.PartitionData request = fetch.request();
+        return log != null
+                && isrMember != null
+                && isUnchanged(log)
                 && log.logEndOffset() == request.fetchOffset
-                && log.logStartOffset() == sentLogStartOffset
                 && isrMember.isAt(request.logStartOffset, request.fetchOffset);
     }
 
-    /** Records the follower as caught up if the partition is idle, and returns whether it is. */
-    boolean markIfIdle(long nowMs) {
-        if (isrMember == null || !isIdle()) {
+    /** Records the follower as caught up if the partition {@link #isReplicated}, and returns whether it is. */
+    boolean markIfReplicated(long nowMs) {
+        if (isrMember == null || !isReplicated()) {
             return false;
         }
         isrMember.markIdleFetch(nowMs);

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -18,8 +20,8 @@ import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 
-/** Fetches from a {@link TestBroker} in a session, as a follower and the Fetch handler do. Owned by the test's thread. */
-final class SessionFollower {
+/** Fetches from a {@link TestBroker} in a session, as a follower or consumer and the Fetch handler do. Owned by the test's thread. */
+final class SessionReader {
     private static final short VERSION = 17;
 
     private final TestBroker leader;
@@ -28,9 +30,12 @@ final class SessionFollower {
     private final List<TopicIdPartition> forgotten = new ArrayList<>();
     private FetchMetadata next = FetchMetadata.INITIAL;
     int maxBytes = LeaderFixture.MAX_BYTES;
+    int minBytes = 1;
+    Predicate<Set<String>> arePlain = topics -> true;
+    int fullReads;
 
     /** Opens a session at offset 0, and fetches once. */
-    SessionFollower(TestBroker leader, int id, TopicIdPartition... partitions) {
+    SessionReader(TestBroker leader, int id, TopicIdPartition... partitions) {
         this.leader = leader;
         this.id = id;
         LinkedHashMap<TopicIdPartition, FetchResponseData.PartitionData> response = new LinkedHashMap<>();
@@ -43,7 +48,7 @@ final class SessionFollower {
         fetch();
     }
 
-    SessionFollower at(TopicIdPartition partition, long offset) {
+    SessionReader at(TopicIdPartition partition, long offset) {
         Optional<Integer> epoch = Optional.of(LeaderFixture.LEADER_EPOCH);
         changed.put(
                 partition,
@@ -57,7 +62,7 @@ final class SessionFollower {
         return this;
     }
 
-    SessionFollower forget(TopicIdPartition partition) {
+    SessionReader forget(TopicIdPartition partition) {
         forgotten.add(partition);
         return this;
     }
@@ -70,8 +75,19 @@ final class SessionFollower {
     CompletableFuture<Map<TopicIdPartition, FetchPartitionData>> fetch(long waitMs) {
         CompletableFuture<Map<TopicIdPartition, FetchPartitionData>> done = new CompletableFuture<>();
         FetchParams params = new FetchParams(
-                id, LeaderFixture.BROKER_EPOCH, waitMs, 1, maxBytes, FetchIsolation.LOG_END, Optional.empty());
-        SessionFetch fetch = new SessionFetch(next, context(), new LinkedHashMap<>(changed), !forgotten.isEmpty());
+                id,
+                LeaderFixture.BROKER_EPOCH,
+                waitMs,
+                minBytes,
+                maxBytes,
+                id < 0 ? FetchIsolation.HIGH_WATERMARK : FetchIsolation.LOG_END,
+                Optional.empty());
+        SessionFetch fetch = new SessionFetch(
+                next, context(), new LinkedHashMap<>(changed), List.copyOf(forgotten), arePlain, () -> {
+                    fullReads++;
+                    done.complete(Map.of());
+                    return null;
+                });
         next = next.nextIncremental();
         changed.clear();
         forgotten.clear();
@@ -85,13 +101,18 @@ final class SessionFollower {
         return done;
     }
 
+    void close() {
+        next = next.nextCloseExisting();
+        context();
+    }
+
     private FetchContext context() {
         return leader.replicas
                 .fetchSessions()
                 .newContext(
                         VERSION,
                         next,
-                        true,
+                        id >= 0,
                         changed,
                         forgotten,
                         leader.replicas.appliedMetadata().topicIdsToNames());
