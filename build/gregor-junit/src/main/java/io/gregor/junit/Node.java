@@ -106,6 +106,7 @@ final class Node {
                         .map(name -> name + "://" + address(name))
                         .collect(Collectors.joining(",")));
         Files.createDirectories(home().resolve("deploy"));
+        workspace.createData(home());
         plugins.forEach(this::deploy);
         Files.createFile(config(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (OutputStream out = Files.newOutputStream(config())) {

@@ -1,7 +1,6 @@
 package io.gregor.junit;
 
 import io.gregor.junit.client.Client;
-import io.gregor.testkit.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,13 +29,13 @@ final class Nodes {
     final Client client;
 
     private final Path folder;
-    private final Path distribution;
+    private final Workspace workspace;
     private final List<Node> all = new ArrayList<>();
 
     Nodes(Shape shape, Workspace workspace) throws IOException {
         this.shape = shape;
         folder = workspace.newClusterFolder();
-        distribution = workspace.distribution();
+        this.workspace = workspace;
         security = new Security(shape, folder);
         client = workspace
                 .loader()
@@ -63,7 +62,7 @@ final class Nodes {
         for (Node node : all) {
             node.configure(settings, plugins(node));
             if (all.size() > 1) {
-                client.format(node.home().resolve("data"), clusterId, node.id, node.isController());
+                client.format(node.home().resolve("data").toRealPath(), clusterId, node.id, node.isController());
             }
             node.run();
         }
@@ -102,7 +101,7 @@ final class Nodes {
     }
 
     private Path shipped(String name) {
-        Path box = distribution.resolve("plugins");
+        Path box = workspace.distribution().resolve("plugins");
         Path jar = box.resolve(name + ".jar");
         if (!Files.exists(jar)) {
             throw new IllegalArgumentException("plugin=" + name + " must be one of "
@@ -163,7 +162,7 @@ final class Nodes {
     void close() {
         all.forEach(Node::close);
         try {
-            Folders.delete(folder);
+            workspace.deleteCluster(folder);
         } catch (IOException stillWritten) {
             // A part of the start script can outlive its node. The cleaner deletes the rest.
         }

@@ -32,7 +32,7 @@ final class Workspace {
               pids=
               while read -r line; do pids=$line; done
               kill -s KILL $pids
-              for attempt in 1 2 3 4 5; do rm -rf -- "$1" && exit; sleep 1; done
+              for attempt in 1 2 3 4 5; do rm -rf -- "$@" && exit; sleep 1; done
             ) &
             wait
             """;
@@ -40,7 +40,16 @@ final class Workspace {
     /** The path of a shell's socket has about 100 bytes at most. */
     private static final int MAX_PARENT_CHARS = 30;
 
+    /** A sync costs nothing there. A container often has only 64 MB of it. */
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    private static final long MIN_MEMORY_BYTES = 4L << 30;
+
     private final Path directory;
+
+    /** Holds the nodes' log directories. It is the other directory, or in memory. */
+    private final Path data;
+
     private final Process cleaner;
     private final WireLoader loader;
     private final AtomicInteger clusters = new AtomicInteger();
@@ -56,19 +65,44 @@ final class Workspace {
         Path parent = Path.of(System.getProperty("java.io.tmpdir")).toRealPath();
         directory = Files.createTempDirectory(
                 parent.toString().length() > MAX_PARENT_CHARS ? Path.of("/tmp") : parent, "gregor-");
+        data = hasMemory() ? Files.createTempDirectory(MEMORY, "gregor-") : directory;
         try {
-            cleaner = new ProcessBuilder("bash", "-c", CLEANER, "gregor-junit-cleaner", directory.toString())
+            cleaner = new ProcessBuilder(
+                            "bash", "-c", CLEANER, "gregor-junit-cleaner", directory.toString(), data.toString())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException missing) {
             Files.delete(directory);
+            Files.deleteIfExists(data);
             throw new IllegalStateException("Gregor's nodes need bash on the PATH; install it", missing);
         }
         Folders.unzip(
                 Objects.requireNonNull(Workspace.class.getResourceAsStream("gregor.zip"), "gregor.zip"),
                 distribution());
         loader = new WireLoader(distribution());
+    }
+
+    private static boolean hasMemory() {
+        return !Boolean.getBoolean("gregor.junit.disk")
+                && Files.isWritable(MEMORY)
+                && MEMORY.toFile().getUsableSpace() >= MIN_MEMORY_BYTES;
+    }
+
+    /** Gives a home its {@code data}, as a link if that is in memory. */
+    void createData(Path home) throws IOException {
+        Path link = home.resolve("data");
+        Path real = Files.createDirectories(data.resolve(directory.relativize(link)));
+        if (!real.equals(link)) {
+            Files.createSymbolicLink(link, real);
+        }
+    }
+
+    void deleteCluster(Path folder) throws IOException {
+        if (!data.equals(directory)) {
+            Folders.delete(data.resolve(folder.getFileName()));
+        }
+        Folders.delete(folder);
     }
 
     Path distribution() {

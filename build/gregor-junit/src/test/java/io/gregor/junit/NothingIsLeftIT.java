@@ -39,6 +39,7 @@ class NothingIsLeftIT {
         Process test = command.redirectErrorStream(true).start();
         try {
             Path directory = Path.of(test.inputReader().readLine());
+            Path data = directory.resolve("cluster-1/broker-1/data").toRealPath();
             List<ProcessHandle> children = test.descendants().toList();
             assertThat(directory).isNotEmptyDirectory();
             assertThat(children)
@@ -50,6 +51,7 @@ class NothingIsLeftIT {
             Applications.soon().untilAsserted(() -> assertThat(children)
                     .allMatch(child -> child.info().command().isEmpty()));
             assertThat(directory).doesNotExist();
+            assertThat(data.getParent().getParent().getParent()).doesNotExist();
         } finally {
             test.destroyForcibly();
         }
