@@ -82,7 +82,8 @@ public record Node(Target target, Shape shape, int id, Options options) {
         }
     }
 
-    void format() throws IOException {
+    /** Deletes the home first. */
+    public void format() throws IOException {
         Utils.delete(home().toFile());
         Files.createDirectories(home().resolve("logs"));
         Files.writeString(config(), settings());

@@ -6,6 +6,7 @@ import io.gregor.benchmarks.cluster.Node;
 import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Shape;
 import io.gregor.benchmarks.cluster.Steps;
+import io.gregor.benchmarks.cluster.Target;
 import io.gregor.testkit.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Starts a node that has one partition and was shut down cleanly. Owned by the main thread. */
+/** Starts a node that has one partition and was shut down cleanly, and a new one. Owned by the main thread. */
 final class StartLoad implements Load {
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
@@ -51,7 +52,9 @@ final class StartLoad implements Load {
 
     @Override
     public List<Case> cases() {
-        return List.of(new Case("start until the first Produce", "start", this::measure));
+        return List.of(
+                new Case("start until the first Produce", "start", this::measure),
+                new Case("the very first start", "start", this::measureFirst));
     }
 
     private Sample measure(Cluster cluster) throws Exception {
@@ -66,6 +69,35 @@ final class StartLoad implements Load {
         } finally {
             cluster.node(1).shutDown();
         }
+    }
+
+    /** As after an installation from the archive: formatted, but without topics and without a class archive. */
+    private Sample measureFirst(Cluster cluster) throws Exception {
+        Node node = cluster.node(1);
+        node.format();
+        if (cluster.target() != Target.KAFKA) {
+            try (var archives = Files.newDirectoryStream(
+                    cluster.target().installation(cluster.options()).resolve("lib"), "classes-*.jsa")) {
+                for (Path archive : archives) {
+                    Files.delete(archive);
+                }
+            }
+        }
+        try {
+            Sample sample = start(node, StartLoad::writeToNewTopic, Goal.atMost(0.5), Goal.atMost(0.5), Goal.NONE);
+            partitions.put(cluster, cluster.topic("first-0", 1).get(0));
+            return sample;
+        } finally {
+            node.shutDown();
+        }
+    }
+
+    private static void writeToNewTopic(Caller caller) throws Exception {
+        ManyTopics topic = new ManyTopics("first", 1);
+        caller.await(Request.metadata(caller.node(), List.of()));
+        topic.create(caller);
+        topic.awaitLogs(caller);
+        topic.writeToEach(caller);
     }
 
     /** Measures from the exec of the start command until the node is ready. */
