@@ -127,7 +127,7 @@ public final class Updater implements Updates {
                     try {
                         store.unstage();
                         done.complete(null);
-                    } catch (IOException fault) {
+                    } catch (IOException | RuntimeException fault) {
                         done.completeExceptionally(fault);
                     }
                 },
