@@ -44,7 +44,7 @@ class GrowAndShrinkIT {
     private static final int AT_REST = 4_000;
     private static final String VALUE = "x".repeat(200);
 
-    /** The default window is smaller than one segment of the loopback, so the first large fetch can wait 200 ms for TCP's probe. */
+    /** With the default, which is smaller than one segment of the loopback, large fetches have stalled for about 250 ms. */
     private static final List<String> OVER_LOOPBACK = List.of("replica.socket.receive.buffer.bytes=-1");
 
     private final Queue<Long> timesNs = new ConcurrentLinkedQueue<>();
