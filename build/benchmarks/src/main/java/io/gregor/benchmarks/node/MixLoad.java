@@ -25,7 +25,7 @@ record MixLoad(Options options) implements Load {
     private static final int GROUPS = 3;
     private static final int BURST = 20;
     private static final int WINDOWS = 20;
-    private static final int WARM_UP_WINDOWS = 15;
+    private static final int WARM_UP_WINDOWS = 10;
 
     /** Of the rate. Below it, the times would be those of a queue that grows. */
     private static final double SUSTAINED = 0.9;
@@ -51,9 +51,10 @@ record MixLoad(Options options) implements Load {
             }
         }
         cluster.awaitInSync(TOPIC);
-        try (SteadyTraffic traffic = new SteadyTraffic(TOPIC, 1_024)) {
-            connect(traffic, cluster);
-            for (long left = WarmUp.scaled(options, WARM_UP_WINDOWS); left > 0; left--) {
+        // With new clients for each window, as in a run: their first requests throw compiled code away.
+        for (long left = WarmUp.scaled(options, WARM_UP_WINDOWS); left > 0; left--) {
+            try (SteadyTraffic traffic = new SteadyTraffic(TOPIC, 1_024)) {
+                connect(traffic, cluster);
                 double percent = window(traffic, cluster).cpu().compilerPercent();
                 Steps.progress(cluster.target() + ": warm-up of the mix, " + left + " left, JIT " + Math.round(percent)
                         + " %");

@@ -40,7 +40,7 @@ public final class NodeBenchmark {
                     "--window-mb", new Options.Range(256, 8, 4_000),
                     "--warmup-percent", new Options.Range(100, 0, 10_000),
                     "--rate", new Options.Range(0, 1, 1_000_000),
-                    "--mix-rate", new Options.Range(1_000, 20, 1_000_000),
+                    "--mix-rate", new Options.Range(2_000, 20, 1_000_000),
                     "--groups", new Options.Range(1_000, 10, 10_000),
                     "--idle-connections", new Options.Range(10_000, 10, 25_000),
                     "--partitions", new Options.Range(5_000, 10, 9_000),
