@@ -9,6 +9,7 @@ import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.InlineHandler;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -22,8 +23,9 @@ class InlineRequestsTest {
 
     private final HandlerServices services = new HandlerServices();
     private final RequestChannel channel = new RequestChannel(10);
+    private final AtomicLong nowNs = new AtomicLong(1);
     private final RoleDispatcher dispatcher =
-            new RoleDispatcher(services.registry, channel, () -> 1, request -> {}, new QuotaMeter(false));
+            new RoleDispatcher(services.registry, channel, nowNs::get, request -> {}, new QuotaMeter(false));
     private final RequestIntake intake = new RequestIntake(services.registry, channel, dispatcher);
     private final FakeConnection connection = new FakeConnection();
     private Predicate<Request> decision = request -> true;
@@ -80,6 +82,20 @@ class InlineRequestsTest {
         connection.usualWorkUs = MAX_US;
 
         assertNotServed();
+    }
+
+    @Test
+    void largeRequestMayTakeLonger() {
+        work = request -> {
+            nowNs.addAndGet(1_200_000);
+            request.respondNothing();
+        };
+
+        serve(ByteBuffer.allocate(600_000).put(frame()).clear());
+        assertThat(connection.usualWorkUs).isEqualTo(400);
+        serve(frame());
+
+        assertThat(connection.usualWorkUs).isEqualTo(1_200);
     }
 
     @Test

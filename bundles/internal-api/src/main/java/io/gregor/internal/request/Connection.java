@@ -56,7 +56,7 @@ public interface Connection {
      */
     default void inFlight(@Nullable ForceCompletable request) {}
 
-    /** Records how long a handler worked on one of the connection's requests, in nanoseconds. Any thread. */
+    /** Records how long a handler worked on one of the connection's requests, in nanoseconds for each 256 KiB. Any thread. */
     default void worked(long ns) {}
 
     /** The moving average of {@link #worked}, in microseconds. It starts high. Any thread. */

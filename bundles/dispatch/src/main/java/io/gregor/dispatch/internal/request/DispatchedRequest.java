@@ -34,6 +34,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class DispatchedRequest implements Request, Metered, Forwardable, RecordFilters.Source, Work {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.ParsedRequest");
+
+    /** A large request may take longer inline, because a hand-over would cost its processor a copy. */
+    private static final int WORK_UNIT_BYTES = 256 * 1024;
+
     private static final short NEW_API_RESPONSE_HEADER_VERSION = 1;
 
     private final Dispatcher dispatcher;
@@ -134,7 +138,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, R
 
     /** Called by that thread when they have returned. */
     public void end() {
-        source.worked(times.markReturned(dispatcher.nowNs()));
+        source.worked(times.markReturned(dispatcher.nowNs()) / (1 + bodySize() / WORK_UNIT_BYTES));
     }
 
     @Override
