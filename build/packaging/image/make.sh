@@ -16,6 +16,8 @@ make_image() {
   echo "collecting Debian's files"
   debian_layer "$layers/debian" "$layers/java"
   gregor_layer "$layers/gregor"
+  echo "archiving the classes of a start"
+  add_class_archive "$layers"
   echo "packing the image gregor:$version"
   mvn -B -ntp -q -f "$here/image/pom.xml" dependency:build-classpath "-Dmdep.outputFile=$work/classpath" >"$work/maven.log" 2>&1 ||
     fail "Maven did not get Jib: $(<"$work/maven.log")"
@@ -86,4 +88,19 @@ gregor_layer() {
   printf '%s\n' root:x:0:0::/:/bin/bash gregor:x:1000:1000::/var/lib/gregor:/bin/bash >"$root/etc/passwd"
   printf '%s\n' root:x:0: gregor:x:1000: >"$root/etc/group"
   printf '%s\n' 'passwd: files' 'group: files' 'hosts: files dns' >"$root/etc/nsswitch.conf"
+}
+
+# A container cannot write an archive, and each of its starts is a first one.
+add_class_archive() {
+  local alone=(unshare --map-root-user --mount --net env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin)
+  if ! "${alone[@]}" ip link >/dev/null 2>&1; then
+    echo "make: the image gets no class archive, and starts more slowly; install iproute2, and allow user namespaces" >&2
+    return
+  fi
+  cp -al "$1"/{java,gregor}/opt "$work"
+  # The archive names the jars' times, and this is the one that Jib gives them.
+  find "$work/opt" -type f -exec touch -d @1 {} +
+  "${alone[@]}" "$here/image/class-archive" "$work/opt" >"$work/archive.log" 2>&1 ||
+    fail "a node of the image does not start: $(tail "$work/archive.log")"
+  cp "$work"/opt/gregor/lib/classes-*.jsa "$1/gregor/opt/gregor/lib"
 }

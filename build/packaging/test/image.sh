@@ -18,6 +18,9 @@ check_image_defaults() {
   equal 1000 "$(inside broker id -u)"
   refuses 'onnect' http http://broker:9404/livez
 
+  step "has a class archive at its first start"
+  prints '/opt/gregor/lib/classes-.*jsa' inside broker bash -c 'cat "/proc/$(head -1 "$GREGOR_HOME/run/gregor.lock")/maps"'
+
   step "takes each compression"
   publish broker
   local codec texts=()
