@@ -100,7 +100,10 @@ add_class_archive() {
   cp -al "$1"/{java,gregor}/opt "$work"
   # The archive names the jars' times, and this is the one that Jib gives them.
   find "$work/opt" -type f -exec touch -d @1 {} +
-  "${alone[@]}" "$here/image/class-archive" "$work/opt" >"$work/archive.log" 2>&1 ||
+  cp "$here/class-archive" "$work/opt"
+  # shellcheck disable=SC2016 # for the inner shell
+  "${alone[@]}" JAVA_HOME=/opt/java sh -c 'mount --bind "$0" /opt && cd /opt && ./class-archive /opt/gregor /opt/home' \
+    "$work/opt" >"$work/archive.log" 2>&1 ||
     fail "a node of the image does not start: $(tail "$work/archive.log")"
   cp "$work"/opt/gregor/lib/classes-*.jsa "$1/gregor/opt/gregor/lib"
 }

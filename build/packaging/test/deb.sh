@@ -95,6 +95,7 @@ deb_serves() {
   step "starts with the unit's command, on loopback only"
   start_service
   prints ready as_root gregor status
+  prints '/lib/classes-.*jsa' cat "/proc/$(node_pid)/maps"
   equal '' "$(ss -Hltn | grep -vF 127.0.0.1)"
   prints 'broker 7 at' "${kcat[@]}" -b 127.0.0.1:9092 -L
   prints from.default=yes tr '\0' '\n' <"/proc/$(node_pid)/cmdline"
