@@ -54,12 +54,26 @@ final class PrintableEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        return encoder.encode(printable(ILoggingEvent.class, event));
+        boolean isPlain = event.getThrowableProxy() == null
+                && isPlain(event.getFormattedMessage())
+                && isPlain(event.getThreadName())
+                && isPlain(event.getLoggerName());
+        return encoder.encode(isPlain ? event : printable(ILoggingEvent.class, event));
     }
 
     @Override
     public byte[] footerBytes() {
         return encoder.footerBytes();
+    }
+
+    /** Nearly every line is printable ASCII, and a start writes several for each partition. */
+    private static boolean isPlain(@Nullable String text) {
+        for (char letter : String.valueOf(text).toCharArray()) {
+            if (letter < ' ' || letter > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A view in which each text is escaped, also those of causes and suppressed exceptions. */

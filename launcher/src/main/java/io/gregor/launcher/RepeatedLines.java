@@ -73,8 +73,9 @@ final class RepeatedLines extends Filter<ILoggingEvent> {
 
     private static Line line(ILoggingEvent event) {
         IThrowableProxy fault = event.getThrowableProxy();
+        String message = String.valueOf(event.getFormattedMessage());
         String text =
-                ATTEMPT.matcher(String.valueOf(event.getFormattedMessage())).replaceAll("$1*")
+                (message.contains("correlation") ? ATTEMPT.matcher(message).replaceAll("$1*") : message)
                         + (fault == null ? "" : " " + fault.getClassName() + ": " + fault.getMessage());
         String beginning = text.length() > KEPT_CHARS ? text.substring(0, KEPT_CHARS) + "..." : text;
         return new Line(event.getLoggerName(), event.getLevel(), beginning, text.hashCode());

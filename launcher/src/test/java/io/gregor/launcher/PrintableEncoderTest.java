@@ -10,6 +10,7 @@ import io.gregor.shared.text.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,20 @@ class PrintableEncoderTest {
         logger.warn(TEXT);
 
         assertThat(log()).startsWith("\u001b[31mWARN\u001b[").endsWith("m \n" + ESCAPED + "\n");
+    }
+
+    @Test
+    void escapesTheNamesOfThreadAndLoggerBesideAPlainMessage() throws Exception {
+        configure("%t %c %m%n", "FILE");
+
+        for (Thread thread : List.of(
+                new Thread(() -> logger.info("plain"), TEXT),
+                new Thread(() -> context.getLogger(TEXT).info("plain"), "other"))) {
+            thread.start();
+            thread.join();
+        }
+
+        assertThat(log().lines()).containsExactly(ESCAPED + " shop plain", "other " + ESCAPED + " plain");
     }
 
     @Test
