@@ -12,19 +12,24 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.HashSet;
 import java.util.Properties;
+import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.utils.Utils;
 
 /** Listens on the clients' ports of a node's configuration. Owned by the main thread, which serves all connections. */
 public final class Floor {
+    private static final int FETCH_WAIT_MS = 100;
+    private static final Set<FloorConnection> WAITING = new HashSet<>();
+
     private Floor() {}
 
     /** Takes the path of the configuration. */
     public static void main(String[] args) throws IOException, GeneralSecurityException {
         Properties settings = Utils.loadProps(args[0]);
-        FloorRequests requests = new FloorRequests(Path.of(settings.getProperty("log.dirs")));
+        FloorRequests requests = new FloorRequests(new FloorTopics(Path.of(settings.getProperty("log.dirs"))));
         try (Selector selector = Selector.open()) {
             for (String listener : settings.getProperty("listeners").split(",", -1)) {
                 URI address = URI.create(listener);
@@ -37,7 +42,9 @@ public final class Floor {
                                 address.getScheme().equals("SSL") ? tls(settings) : null);
             }
             while (true) {
-                selector.select(key -> serve(key, requests));
+                boolean isIdle =
+                        selector.select(key -> serve(key, requests), WAITING.isEmpty() ? 0 : FETCH_WAIT_MS) == 0;
+                WAITING.removeIf(connection -> responds(connection, isIdle));
             }
         }
     }
@@ -50,11 +57,24 @@ public final class Floor {
                         .register(key.selector(), SelectionKey.OP_READ, new FloorConnection(socket, (SSLContext)
                                 key.attachment()));
             } else {
-                ((FloorConnection) key.attachment()).serve(requests);
+                FloorConnection connection = (FloorConnection) key.attachment();
+                connection.serve(requests);
+                if (connection.isWaiting()) {
+                    WAITING.add(connection);
+                }
             }
         } catch (IOException gone) {
             Utils.closeQuietly(key.channel(), "connection");
         }
+    }
+
+    private static boolean responds(FloorConnection connection, boolean isTimeOver) {
+        try {
+            connection.respond(isTimeOver);
+        } catch (IOException gone) {
+            Utils.closeQuietly(connection, "connection");
+        }
+        return !connection.isWaiting();
     }
 
     private static SSLContext tls(Properties settings) throws IOException, GeneralSecurityException {

@@ -26,6 +26,7 @@ final class FloorConnection implements TransferableChannel {
     private final ByteBuffer plain = ByteBuffer.allocateDirect(FRAME_BYTES);
     private final ByteBuffer received;
     private final SSLEngine engine;
+    private FloorRequests.Response waiting;
 
     /** Without a context, the connection is plain. */
     FloorConnection(SocketChannel socket, SSLContext tls) {
@@ -51,14 +52,28 @@ final class FloorConnection implements TransferableChannel {
         int start = 0;
         while (plain.position() - start >= Integer.BYTES
                 && plain.position() - start - Integer.BYTES >= plain.getInt(start)) {
-            Send response = requests.serve(plain.slice(start + Integer.BYTES, plain.getInt(start)), port);
-            while (!response.completed()) {
-                response.writeTo(this);
-            }
+            respond(true);
+            waiting = requests.serve(plain.slice(start + Integer.BYTES, plain.getInt(start)), port);
+            respond(false);
             start += Integer.BYTES + plain.getInt(start);
         }
         if (start > 0) {
             plain.flip().position(start).compact();
+        }
+    }
+
+    boolean isWaiting() {
+        return waiting != null && isOpen();
+    }
+
+    /** Sends the response that waits, if it is ready or its time is over. */
+    void respond(boolean isTimeOver) throws IOException {
+        if (isWaiting() && (isTimeOver || waiting.isReady().getAsBoolean())) {
+            Send send = waiting.send().get();
+            waiting = null;
+            while (!send.completed()) {
+                send.writeTo(this);
+            }
         }
     }
 

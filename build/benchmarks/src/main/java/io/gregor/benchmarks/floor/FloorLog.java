@@ -2,7 +2,6 @@ package io.gregor.benchmarks.floor;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -25,8 +24,9 @@ final class FloorLog {
 
     private long endOffset;
 
+    /** Appends behind what the file has, but serves only the new batches. */
     FloorLog(Path folder) throws IOException {
-        file = FileRecords.open(Files.createDirectories(folder).resolve("0.log").toFile());
+        file = FileRecords.open(folder.resolve("0.log").toFile());
     }
 
     long endOffset() {
@@ -51,8 +51,9 @@ final class FloorLog {
         if (file.sizeInBytes() > MAX_FILE_BYTES) {
             file.truncateTo(0);
         }
-        if (positions.size() < MAX_READABLE_BATCHES) {
-            positions.put(first, file.sizeInBytes());
+        positions.put(first, file.sizeInBytes());
+        if (positions.size() > MAX_READABLE_BATCHES) {
+            positions.pollFirstEntry();
         }
         file.append(records);
         return first;

@@ -3,17 +3,18 @@ package io.gregor.benchmarks.floor;
 import io.gregor.benchmarks.cluster.Node;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -50,47 +51,57 @@ final class FloorRequests {
             ApiKeys.INIT_PRODUCER_ID,
             ApiKeys.PRODUCE,
             ApiKeys.FETCH,
-            ApiKeys.LIST_OFFSETS);
+            ApiKeys.LIST_OFFSETS,
+            ApiKeys.DELETE_TOPICS);
 
-    private final Path directory;
-    private final Map<String, Uuid> ids = new HashMap<>();
-    private final Map<Uuid, List<FloorLog>> logs = new HashMap<>();
+    private final FloorTopics topics;
 
-    FloorRequests(Path directory) {
-        this.directory = directory;
+    /** A response, which is built when it is sent. */
+    record Response(BooleanSupplier isReady, Supplier<Send> send) {}
+
+    FloorRequests(FloorTopics topics) {
+        this.topics = topics;
     }
 
-    Send serve(ByteBuffer frame, int port) throws IOException {
+    Response serve(ByteBuffer frame, int port) throws IOException {
         RequestHeader header = RequestHeader.parse(frame);
         ApiMessage request = header.apiKey().messageType.newRequest();
         request.read(new ByteBufferAccessor(frame), header.apiVersion());
+        if (request instanceof FetchRequestData fetch) {
+            return new Response(() -> fetch.maxWaitMs() == 0 || hasRecords(fetch), () -> send(header, fetch(fetch)));
+        }
         ApiMessage response =
                 switch (header.apiKey()) {
                     case PRODUCE -> produce((ProduceRequestData) request);
-                    case FETCH -> fetch((FetchRequestData) request);
+                    case DELETE_TOPICS -> delete((DeleteTopicsRequestData) request);
                     case LIST_OFFSETS -> endOffsets((ListOffsetsRequestData) request);
                     case METADATA -> metadata((MetadataRequestData) request, port);
                     case CREATE_TOPICS -> create((CreateTopicsRequestData) request);
                     case INIT_PRODUCER_ID -> new InitProducerIdResponseData().setProducerId(1);
                     case API_VERSIONS -> versions();
-                    default -> throw new IOException("the floor does not serve request=" + header.apiKey());
+                    default -> FloorGroup.serve(header.apiKey(), request, port);
                 };
+        return new Response(() -> true, () -> send(header, response));
+    }
+
+    private static Send send(RequestHeader header, ApiMessage response) {
         return SendBuilder.buildResponseSend(header.toResponseHeader(), response, header.apiVersion());
     }
 
     private static ApiMessage versions() {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
-        SERVED.forEach(key -> response.apiKeys().add(ApiVersionsResponse.toApiVersion(key)));
+        Stream.concat(SERVED.stream(), FloorGroup.SERVED.stream())
+                .forEach(key -> response.apiKeys().add(ApiVersionsResponse.toApiVersion(key)));
         return response;
     }
 
     private ApiMessage produce(ProduceRequestData request) throws IOException {
         ProduceResponseData response = new ProduceResponseData();
         for (var topic : request.topicData()) {
-            var results = new TopicProduceResponse().setTopicId(topic.topicId());
+            var results = new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
+            Uuid id = topics.ids().getOrDefault(topic.name(), topic.topicId());
             for (var partition : topic.partitionData()) {
-                long offset =
-                        logs.get(topic.topicId()).get(partition.index()).append((MemoryRecords) partition.records());
+                long offset = topics.log(id, partition.index()).append((MemoryRecords) partition.records());
                 results.partitionResponses()
                         .add(new PartitionProduceResponse()
                                 .setIndex(partition.index())
@@ -101,12 +112,23 @@ final class FloorRequests {
         return response;
     }
 
+    private boolean hasRecords(FetchRequestData request) {
+        for (var topic : request.topics()) {
+            for (var partition : topic.partitions()) {
+                if (topics.log(topic.topicId(), partition.partition()).endOffset() > partition.fetchOffset()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private ApiMessage fetch(FetchRequestData request) {
         FetchResponseData response = new FetchResponseData();
         for (var topic : request.topics()) {
             var results = new FetchableTopicResponse().setTopicId(topic.topicId());
             for (var partition : topic.partitions()) {
-                FloorLog log = logs.get(topic.topicId()).get(partition.partition());
+                FloorLog log = topics.log(topic.topicId(), partition.partition());
                 results.partitions()
                         .add(new FetchResponseData.PartitionData()
                                 .setPartitionIndex(partition.partition())
@@ -127,8 +149,7 @@ final class FloorRequests {
                 results.partitions()
                         .add(new ListOffsetsPartitionResponse()
                                 .setPartitionIndex(index)
-                                .setOffset(logs.get(ids.get(topic.name()))
-                                        .get(index)
+                                .setOffset(topics.log(topics.ids().get(topic.name()), index)
                                         .endOffset()));
             }
             response.topics().add(results);
@@ -143,14 +164,13 @@ final class FloorRequests {
                         .setNodeId(1)
                         .setHost(Node.HOST)
                         .setPort(port));
-        ids.forEach((name, id) -> {
+        topics.ids().forEach((name, id) -> {
             if (request.topics() == null || request.topics().stream().anyMatch(topic -> name.equals(topic.name()))) {
-                var partitions = IntStream.range(0, logs.get(id).size())
-                        .mapToObj(index -> new MetadataResponsePartition()
-                                .setPartitionIndex(index)
-                                .setLeaderId(1)
-                                .setReplicaNodes(ONLY_NODE)
-                                .setIsrNodes(ONLY_NODE));
+                var partitions = IntStream.range(0, topics.size(id)).mapToObj(index -> new MetadataResponsePartition()
+                        .setPartitionIndex(index)
+                        .setLeaderId(1)
+                        .setReplicaNodes(ONLY_NODE)
+                        .setIsrNodes(ONLY_NODE));
                 response.topics()
                         .add(new MetadataResponseTopic()
                                 .setName(name)
@@ -164,19 +184,22 @@ final class FloorRequests {
     private ApiMessage create(CreateTopicsRequestData request) throws IOException {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
         for (var topic : request.topics()) {
-            List<FloorLog> created = new ArrayList<>();
-            while (created.size() < topic.assignments().size()) {
-                created.add(new FloorLog(directory.resolve(topic.name() + "-" + created.size())));
-            }
-            Uuid id = Uuid.randomUuid();
-            ids.put(topic.name(), id);
-            logs.put(id, created);
+            Uuid id = topics.create(
+                    topic.name(),
+                    Math.max(topic.numPartitions(), topic.assignments().size()));
             response.topics()
                     .add(new CreatableTopicResult()
                             .setName(topic.name())
                             .setTopicId(id)
-                            .setNumPartitions(created.size()));
+                            .setNumPartitions(topics.size(id)));
         }
         return response;
+    }
+
+    private ApiMessage delete(DeleteTopicsRequestData request) throws IOException {
+        for (String name : request.topicNames()) {
+            topics.delete(name);
+        }
+        return new DeleteTopicsResponseData();
     }
 }

@@ -6,7 +6,6 @@ import io.gregor.benchmarks.cluster.Node;
 import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Shape;
 import io.gregor.benchmarks.cluster.Steps;
-import io.gregor.benchmarks.cluster.Target;
 import io.gregor.testkit.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,9 +74,9 @@ final class StartLoad implements Load {
     private Sample measureFirst(Cluster cluster) throws Exception {
         Node node = cluster.node(1);
         node.format();
-        if (cluster.target() != Target.KAFKA) {
-            try (var archives = Files.newDirectoryStream(
-                    cluster.target().installation(cluster.options()).resolve("lib"), "classes-*.jsa")) {
+        Path lib = cluster.target().installation(cluster.options()).resolve("lib");
+        if (Files.isDirectory(lib)) {
+            try (var archives = Files.newDirectoryStream(lib, "classes-*.jsa")) {
                 for (Path archive : archives) {
                     Files.delete(archive);
                 }
