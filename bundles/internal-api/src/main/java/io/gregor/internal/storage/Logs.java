@@ -11,6 +11,9 @@ public interface Logs {
     /** Kafka's log manager, started. */
     LogManager manager();
 
+    /** Runs this on the calling thread, and only then lets background threads sync the logs that it has created. */
+    void creating(Runnable creation);
+
     /** The replicas that have lost records. Loading the logs has found them. */
     IncompleteReplicas incomplete();
 

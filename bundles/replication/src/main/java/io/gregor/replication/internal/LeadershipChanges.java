@@ -94,6 +94,10 @@ final class LeadershipChanges {
 
     /** Applies the part of a delta that concerns this broker. */
     void apply(TopicsDelta delta) {
+        broker.logs().creating(() -> applyLocally(delta));
+    }
+
+    private void applyLocally(TopicsDelta delta) {
         LocalReplicaChanges changes = delta.localChanges(broker.id());
         changes.deletes().addAll(MovedReplicas.awayFrom(broker.id(), delta));
         changes.deletes().removeIf(deleted -> isOfAnotherTopic(deleted, delta.image()));

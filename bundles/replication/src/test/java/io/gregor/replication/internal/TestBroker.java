@@ -192,6 +192,11 @@ final class TestBroker implements AutoCloseable {
     private Logs logs() {
         return new Logs() {
             @Override
+            public void creating(Runnable creation) {
+                creation.run();
+            }
+
+            @Override
             public LogManager manager() {
                 return manager;
             }

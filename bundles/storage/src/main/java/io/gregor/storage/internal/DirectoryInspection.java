@@ -10,15 +10,22 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.utils.internals.ThreadUtils;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -28,8 +35,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Inspects a locked log directory before its logs are loaded: tells logs from other folders, and checks the small
  * files. Immutable. Used once, by the metadata loader thread.
+ *
+ * @param threads how many folders are read at a time
  */
-record DirectoryInspection(Path directory, TopicsImage topics) {
+record DirectoryInspection(Path directory, TopicsImage topics, int threads) {
     private static final Logger LOGGER = LoggerFactory.getLogger(DirectoryInspection.class);
     private static final String RECOVERY_POINTS = StoredLogs.RECOVERY_POINTS;
 
@@ -48,19 +57,35 @@ record DirectoryInspection(Path directory, TopicsImage topics) {
      */
     Set<String> inspect() throws IOException {
         checkCheckpoints();
-        Set<String> others = new TreeSet<>();
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(directory, Files::isDirectory)) {
-            for (Path folder : folders) {
-                String name = folder.toFile().getName();
-                if (!RESERVED.contains(name) && !isLoadable(folder, name)) {
-                    others.add(name);
-                }
-            }
-        }
+        Set<String> others = otherFolders();
         if (!others.isEmpty()) {
             LOGGER.info("folders that are not logs are left alone: directory={} folders={}", directory, others);
         }
         return others;
+    }
+
+    private Set<String> otherFolders() throws IOException {
+        ExecutorService readers =
+                Executors.newFixedThreadPool(threads, ThreadUtils.createThreadFactory("log-inspection-%d", true));
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(directory)) {
+            Map<String, CompletableFuture<Boolean>> isOther = new HashMap<>();
+            for (Path folder : folders) {
+                String name = folder.toFile().getName();
+                isOther.put(
+                        name,
+                        CompletableFuture.supplyAsync(
+                                () -> Files.isDirectory(folder)
+                                        && !RESERVED.contains(name)
+                                        && !isLoadable(folder, name),
+                                readers));
+            }
+            isOther.values().removeIf(answer -> !answer.join());
+            return new TreeSet<>(isOther.keySet());
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException fault ? fault : failed;
+        } finally {
+            readers.shutdownNow();
+        }
     }
 
     private void checkCheckpoints() throws IOException {
@@ -91,6 +116,9 @@ record DirectoryInspection(Path directory, TopicsImage topics) {
         TopicImage topic = topics.getTopic(partition.topic());
         if ((isCurrent || isFuture) && topic != null && topic.partitions().containsKey(partition.partition())) {
             checkLog(folder, topic);
+            if (isCurrent && Files.notExists(folder.resolve(SmallFiles.PARTITION_METADATA))) {
+                UnfinishedLogs.deleteIfEmpty(folder);
+            }
             return true;
         }
         try {

@@ -164,7 +164,8 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
 
     private void inspect(FilteredDirectory directory, MetadataImage image) {
         try {
-            directory.hide(new DirectoryInspection(directory.toPath(), image.topics()).inspect());
+            int threads = settings.current().values().numRecoveryThreadsPerDataDir();
+            directory.hide(new DirectoryInspection(directory.toPath(), image.topics(), threads).inspect());
         } catch (IOException | StorageFaultException fault) {
             failures.failAtStartup(directory.getAbsolutePath(), DiskAccess.explain(directory.toPath(), fault));
         }
@@ -269,6 +270,11 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     @Override
     public LogManager manager() {
         return manager;
+    }
+
+    @Override
+    public void creating(Runnable creation) {
+        parts.scheduler().creating(creation);
     }
 
     @Override

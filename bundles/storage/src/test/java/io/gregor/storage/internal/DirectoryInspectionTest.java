@@ -138,7 +138,7 @@ class DirectoryInspectionTest {
         Files.delete(directory.resolve("t-0/partition.metadata"));
         Files.write(directory.resolve("t-0/00000000000000000000.log"), new byte[1024]);
 
-        assertThat(new DirectoryInspection(directory, TestLogs.topicOn(1).topics()).inspect())
+        assertThat(new DirectoryInspection(directory, TestLogs.topicOn(1).topics(), 2).inspect())
                 .isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package io.gregor.internal.resident.storage;
 
 import io.gregor.engine.log.FilteredDirectory;
+import io.gregor.engine.log.LogScheduler;
 import io.gregor.engine.log.RecordingFailureChannel;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
@@ -10,21 +11,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.ConfigRepository;
 import org.apache.kafka.server.log.remote.storage.RemoteLogManagerConfig;
-import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
 /** What Kafka's log manager is built on. Immutable; any thread. */
 public record LogManagerParts(
         List<FilteredDirectory> directories,
-        KafkaScheduler scheduler,
+        LogScheduler scheduler,
         BrokerTopicStats topicStats,
         RecordingFailureChannel failureChannel) {
     /** Starts no thread and touches no file. */
     public static LogManagerParts of(NodeConfig node) {
         return new LogManagerParts(
                 node.logDirs().stream().map(FilteredDirectory::new).toList(),
-                new KafkaScheduler(node.values().backgroundThreads()),
+                new LogScheduler(node.values().backgroundThreads()),
                 new BrokerTopicStats(new RemoteLogManagerConfig(node.values()).isRemoteStorageSystemEnabled()),
                 new RecordingFailureChannel(node.logDirs().size()));
     }

@@ -1,0 +1,47 @@
+package io.gregor.engine.log;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.ScheduledFuture;
+import org.apache.kafka.server.util.KafkaScheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The background threads of the logs. Each new log asks them to write and sync its topic id, and the file system makes the
+ * next new log wait for such a sync. So the ids can be held back until all logs of a change exist. A log writes its id
+ * itself before its first record, its renaming and its close. Shared: any thread.
+ */
+public final class LogScheduler extends KafkaScheduler {
+    private static final String ID_TASK = "flush-metadata-file";
+
+    private static final ThreadLocal<Queue<Runnable>> HELD = new ThreadLocal<>();
+
+    public LogScheduler(int threads) {
+        super(threads);
+    }
+
+    /** Runs this on the calling thread. The ids of the logs that it creates are written afterwards, also if it throws. */
+    public void creating(Runnable creation) {
+        Queue<Runnable> writes = new ArrayDeque<>();
+        HELD.set(writes);
+        try {
+            creation.run();
+        } finally {
+            HELD.remove();
+            for (Runnable write : writes) {
+                var unused = scheduleOnce(ID_TASK, write);
+            }
+        }
+    }
+
+    /** Returns no future for a held task, whose log does not use it. */
+    @Override
+    public @Nullable ScheduledFuture<?> schedule(String name, Runnable task, long delayMs, long periodMs) {
+        Queue<Runnable> writes = name.equals(ID_TASK) ? HELD.get() : null;
+        if (writes == null) {
+            return super.schedule(name, task, delayMs, periodMs);
+        }
+        writes.add(task);
+        return null;
+    }
+}
