@@ -8,7 +8,6 @@ import io.gregor.internal.quota.ReplicationQuotas;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.storage.IncompleteReplicas;
-import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.fetcher.LeaderEndPoint;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.request.FetchSessions;
@@ -61,7 +60,6 @@ import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.server.util.KafkaScheduler;
-import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.LogManager;
@@ -117,7 +115,7 @@ final class TestBroker implements AutoCloseable {
         remote = isTiered ? new RemoteTier(config, manager, stats) : null;
         replicas = new ReplicaManager(
                 config,
-                logs(),
+                new TestLogs(manager, incomplete, stats, failures, scheduler, takeOffline),
                 remote,
                 () -> 11,
                 metadata,
@@ -187,46 +185,6 @@ final class TestBroker implements AutoCloseable {
         var view = new ClusterReplicas(
                 FakeNodeConfig.of(Map.of()), none, replicas.partitions(), replicas.fetchers(), null);
         new ReplicasSubscriber(replicas, view).follow(delta, image);
-    }
-
-    private Logs logs() {
-        return new Logs() {
-            @Override
-            public void creating(Runnable creation) {
-                creation.run();
-            }
-
-            @Override
-            public LogManager manager() {
-                return manager;
-            }
-
-            @Override
-            public IncompleteReplicas incomplete() {
-                return incomplete;
-            }
-
-            @Override
-            public BrokerTopicStats topicStats() {
-                return stats;
-            }
-
-            @Override
-            public LogDirFailureChannel directoryFailures() {
-                return failures;
-            }
-
-            @Override
-            public Runnable beforeFailure(Consumer<String> action) {
-                takeOffline.add(action);
-                return () -> takeOffline.remove(action);
-            }
-
-            @Override
-            public Scheduler scheduler() {
-                return scheduler;
-            }
-        };
     }
 
     private NodeToControllerChannelManager channel() {

@@ -1,10 +1,14 @@
 package io.gregor.replication.internal;
 
+import io.gregor.internal.storage.IncompleteReplicas;
+import io.gregor.internal.storage.Logs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -20,9 +24,25 @@ import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
-/** Creates the log directories and the log manager of a {@link TestBroker}. Immutable. */
-final class TestLogs {
-    private TestLogs() {}
+/** The log directories and the log manager of a {@link TestBroker}. Owned by the test's thread. */
+record TestLogs(
+        LogManager manager,
+        IncompleteReplicas incomplete,
+        BrokerTopicStats topicStats,
+        LogDirFailureChannel directoryFailures,
+        Scheduler scheduler,
+        Collection<Consumer<String>> takeOffline)
+        implements Logs {
+    @Override
+    public void creating(Runnable creation) {
+        creation.run();
+    }
+
+    @Override
+    public Runnable beforeFailure(Consumer<String> action) {
+        takeOffline.add(action);
+        return () -> takeOffline.remove(action);
+    }
 
     static File directory(Path path) throws Exception {
         File directory = path.toFile();
