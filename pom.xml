@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.gregor</groupId>
   <artifactId>gregor</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Gregor</name>
   <description>A broker that speaks the Apache Kafka protocol and changes shape while it runs.</description>
@@ -98,8 +98,8 @@
     <logback.version>1.5.37</logback.version>
 
     <!-- what the two APIs are compared with: jars in build/baseline, put there by build/baseline/renew -->
-    <api.baseline>0.1.0-7ba1a14a</api.baseline>
-    <internal-api.baseline>0.1.0-185c27f8</internal-api.baseline>
+    <api.baseline>0.2.0-070990ed</api.baseline>
+    <internal-api.baseline>0.2.0-9a303c61</internal-api.baseline>
 
     <!-- The linters run with -Plint. -->
     <spotless.check.skip>true</spotless.check.skip>
