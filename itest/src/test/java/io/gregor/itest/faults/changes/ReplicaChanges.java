@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -143,9 +144,10 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
         return "broker " + id + " added, ";
     }
 
+    /** Scratch topics move too, since the change {@code balance} may have put them on this broker. */
     private String remove(Node broker, Random random) {
         Map<TopicPartition, List<Integer>> plan = new HashMap<>();
-        partitions().forEach((partition, state) -> {
+        steps.read("all partitions", () -> describe(topic -> true)).forEach((partition, state) -> {
             if (ids(state.replicas()).contains(broker.id())) {
                 plan.put(partition, replace(state, broker.id(), stranger(state, random)));
             }
@@ -237,10 +239,14 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
     }
 
     private Map<TopicPartition, TopicPartitionInfo> describe() {
+        return describe(topic -> !topic.startsWith(ScratchTopic.PREFIX));
+    }
+
+    private Map<TopicPartition, TopicPartitionInfo> describe(Predicate<String> isWanted) {
         Set<String> topics = new HashSet<>(Waits.get(testbed.admin()
                 .listTopics(new ListTopicsOptions().listInternal(true))
                 .names()));
-        topics.removeIf(topic -> topic.startsWith(ScratchTopic.PREFIX));
+        topics.removeIf(isWanted.negate());
         Map<TopicPartition, TopicPartitionInfo> states = new TreeMap<>(Comparator.comparing(TopicPartition::toString));
         Waits.get(testbed.admin().describeTopics(topics).allTopicNames()).forEach((name, topic) -> topic.partitions()
                 .forEach(state -> states.put(new TopicPartition(name, state.partition()), state)));
