@@ -7,13 +7,13 @@ import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.OwnClasses;
+import io.gregor.shared.time.RunningTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,7 @@ public final class DeployedBundles {
             return;
         }
         try {
-            installBarrier.get().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            RunningTime.await(installBarrier.get(), limit.toMillis());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException late) {

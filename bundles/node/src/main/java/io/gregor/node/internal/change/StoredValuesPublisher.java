@@ -1,8 +1,8 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.shared.time.RunningTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.ConfigurationsImage;
@@ -75,7 +75,7 @@ final class StoredValuesPublisher implements MetadataPublisher {
 
     private static void await(CompletableFuture<Void> processed) {
         try {
-            processed.get(FIRST_LIMIT_MS, TimeUnit.MILLISECONDS);
+            RunningTime.await(processed, FIRST_LIMIT_MS);
         } catch (TimeoutException slow) {
             LOGGER.warn(
                     "the stored settings are still being applied, the start continues: waitedMs={}", FIRST_LIMIT_MS);

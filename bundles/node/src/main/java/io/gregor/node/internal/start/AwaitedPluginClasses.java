@@ -2,9 +2,9 @@ package io.gregor.node.internal.start;
 
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.shared.time.RunningTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
  * with the {@code plugins} bundle. Shared: any thread; {@link #loader} blocks until the first service is bound.
  */
 public final class AwaitedPluginClasses implements PluginClasses {
-    private static final long LIMIT_SECONDS = 30;
+    private static final long LIMIT_MS = 30_000;
 
     private final CompletableFuture<PluginClasses> first = new CompletableFuture<>();
     private volatile PluginClasses last = () -> await().loader();
@@ -35,7 +35,7 @@ public final class AwaitedPluginClasses implements PluginClasses {
 
     private PluginClasses await() {
         try {
-            return first.get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            return RunningTime.await(first, LIMIT_MS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new InvalidSettingsException("the node stops");

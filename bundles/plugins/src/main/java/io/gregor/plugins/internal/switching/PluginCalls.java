@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.node.EngineThread;
+import io.gregor.shared.time.RunningTime;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -8,7 +9,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.osgi.framework.BundleException;
 
@@ -17,7 +17,7 @@ import org.osgi.framework.BundleException;
  * the deployer continues. Shared: any thread; see {@code interrupt}.
  */
 public final class PluginCalls {
-    /** How long a plugin's code may take to start or stop. */
+    /** How long a plugin's code may take to start or stop, in {@link RunningTime}. */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final Duration limit;
@@ -57,7 +57,7 @@ public final class PluginCalls {
         busy.add(thread);
         thread.start();
         try {
-            return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return RunningTime.await(task, limit.toMillis());
         } catch (TimeoutException late) {
             throw new Stuck(what + " does not return: waitedMs=" + limit.toMillis() + " thread=" + thread.getName());
         } catch (InterruptedException stops) {
