@@ -304,8 +304,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
     public void clientInformation(ClientInformation learnt) {
         ClientInformation before = clientInformation;
         if (!learnt.equals(before)) {
-            clientInformation = learnt;
-            owner.connections().clientInformationChanged(before, learnt);
+            clientInformation = owner.connections().clientInformationChanged(before, learnt);
         }
     }
 

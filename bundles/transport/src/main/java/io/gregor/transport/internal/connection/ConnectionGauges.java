@@ -28,7 +28,7 @@ final class ConnectionGauges<T> {
     private final Metrics metrics;
     private final Map<String, String> tags;
     private final Kind<T> kind;
-    private final Map<T, Count> counts = new LinkedHashMap<>();
+    private final Map<T, Count<T>> counts = new LinkedHashMap<>();
     private long nextCheckNs = IdleWheel.NEVER;
     private boolean isClosed;
 
@@ -60,12 +60,14 @@ final class ConnectionGauges<T> {
     }
 
     /** The number of connections with one value. Written by the processor thread. */
-    private static final class Count {
+    private static final class Count<T> {
+        private final T value;
         private final MetricName name;
         private final AtomicInteger connections = new AtomicInteger();
         private long emptySinceNs;
 
-        Count(MetricName name) {
+        Count(T value, MetricName name) {
+            this.value = value;
             this.name = name;
         }
     }
@@ -77,23 +79,25 @@ final class ConnectionGauges<T> {
         this.kind = kind;
     }
 
-    synchronized void increment(T value, long nowNs) {
-        Count count = counts.get(value);
+    /** Returns an equal value for the connection to keep, so that the connections of a gauge share one copy. */
+    synchronized T increment(T value, long nowNs) {
+        Count<T> count = counts.get(value);
         if (count == null) {
             if (counts.size() == MAX_GAUGES) {
                 removeEmpty(nowNs);
             }
             if (isClosed || counts.size() == MAX_GAUGES) {
-                return;
+                return value;
             }
             count = register(value);
         }
         count.connections.incrementAndGet();
+        return count.value;
     }
 
     /** Called when a connection closes, migrates or changes its value. */
     synchronized void decrement(T value, long nowNs) {
-        Count count = counts.get(value);
+        Count<T> count = counts.get(value);
         if (count != null && count.connections.get() > 0 && count.connections.decrementAndGet() == 0) {
             count.emptySinceNs = nowNs;
             nextCheckNs = Math.min(nextCheckNs, nowNs + KEEP_NS);
@@ -120,9 +124,9 @@ final class ConnectionGauges<T> {
 
     private synchronized void removeEmpty(long sinceNs) {
         nextCheckNs = IdleWheel.NEVER;
-        Iterator<Count> each = counts.values().iterator();
+        Iterator<Count<T>> each = counts.values().iterator();
         while (each.hasNext()) {
-            Count count = each.next();
+            Count<T> count = each.next();
             if (count.connections.get() == 0 && count.emptySinceNs <= sinceNs) {
                 metrics.removeMetric(count.name);
                 each.remove();
@@ -132,12 +136,12 @@ final class ConnectionGauges<T> {
         }
     }
 
-    private Count register(T value) {
+    private Count<T> register(T value) {
         Map<String, String> all = new LinkedHashMap<>(kind.tags().apply(value));
         all.putAll(tags);
-        Count count =
-                new Count(metrics.metricName("connections", MetricScope.GROUP, "Connections " + kind.what(), all));
-        metrics.addMetric(count.name, (Gauge<Integer>) (config, nowMs) -> count.connections.get());
+        MetricName name = metrics.metricName("connections", MetricScope.GROUP, "Connections " + kind.what(), all);
+        Count<T> count = new Count<>(value, name);
+        metrics.addMetric(name, (Gauge<Integer>) (config, nowMs) -> count.connections.get());
         counts.put(value, count);
         return count;
     }

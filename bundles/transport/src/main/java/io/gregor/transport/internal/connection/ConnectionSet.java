@@ -56,10 +56,11 @@ public final class ConnectionSet {
         watch(connection, nowNs);
     }
 
-    void clientInformationChanged(ClientInformation before, ClientInformation after) {
+    /** Returns the copy of {@code after} that the connection should keep. */
+    ClientInformation clientInformationChanged(ClientInformation before, ClientInformation after) {
         long nowNs = transport.time().nanoseconds();
         metrics.clients().decrement(before, nowNs);
-        metrics.clients().increment(after, nowNs);
+        return metrics.clients().increment(after, nowNs);
     }
 
     void cipherNegotiated(CipherInformation cipher) {

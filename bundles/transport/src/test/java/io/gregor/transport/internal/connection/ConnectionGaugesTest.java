@@ -37,6 +37,13 @@ class ConnectionGaugesTest {
     }
 
     @Test
+    void givesTheConnectionsOfASoftwareOneCopyOfItsName() {
+        counts.increment(RUST, 0);
+
+        assertThat(counts.increment(new ClientInformation("rust", "1"), 0)).isSameAs(RUST);
+    }
+
+    @Test
     void forgetsASoftwareAWhileAfterItsLastConnection() {
         counts.increment(JAVA, 0);
         counts.increment(RUST, 0);
@@ -68,7 +75,7 @@ class ConnectionGaugesTest {
         for (int number = 0; number < 100; number++) {
             counts.increment(new ClientInformation("c" + number, "1"), 0);
         }
-        counts.increment(RUST, 0);
+        assertThat(counts.increment(RUST, 0)).isSameAs(RUST);
         assertThat(shown()).hasSize(100).doesNotContainKey("rust");
         counts.decrement(RUST, 0);
 
