@@ -11,8 +11,11 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.update.NextRelease;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Records in remote storage are read back intact, also after a kill, an update or a change of settings. */
 class RemoteStorageIT {
@@ -129,6 +134,37 @@ class RemoteStorageIT {
 
         clients.awaitLocalStart("killed", 1_500);
         assertThat(clients.consumed("killed")).isEqualTo(RECORDS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"txnindex, 0", "timeindex, 11"})
+    void aCachedIndexThatAPowerLossHasCutIsFetchedAgain(String suffix, long keptBytes) throws Exception {
+        String topic = "cut-" + suffix;
+        clients.create(topic, TIERED);
+        clients.produceAborted(topic);
+        clients.produce(topic);
+        clients.awaitLocalStart(topic, 1_500);
+        assertThat(clients.firstCommittedOffset(topic)).isEqualTo(2);
+
+        // not even a clean stop syncs the cache
+        node.stop();
+        cutCachedIndexes(suffix, keptBytes);
+        node.restart();
+
+        assertThat(clients.firstCommittedOffset(topic)).isEqualTo(2);
+    }
+
+    private static void cutCachedIndexes(String suffix, long keptBytes) throws IOException {
+        List<Path> indexes;
+        try (Stream<Path> files = Files.list(home.resolve("data/remote-log-index-cache"))) {
+            indexes = files.filter(file -> file.toString().endsWith(suffix)).toList();
+        }
+        assertThat(indexes).anyMatch(index -> index.toFile().length() > keptBytes);
+        for (Path index : indexes) {
+            try (FileChannel channel = FileChannel.open(index, StandardOpenOption.WRITE)) {
+                channel.truncate(keptBytes);
+            }
+        }
     }
 
     @Test

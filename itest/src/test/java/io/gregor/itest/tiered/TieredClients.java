@@ -129,6 +129,32 @@ public final class TieredClients implements AutoCloseable {
         }
     }
 
+    /** Gives an empty topic one record and the marker that aborts it. */
+    void produceAborted(String topic) throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                with("transactional.id", topic), new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic, value(0))).get();
+            producer.abortTransaction();
+        }
+        await().atMost(LIMIT).until(() -> offset(topic, OffsetSpec.latest()) == 2);
+    }
+
+    /** The offset of the first record that a consumer with {@code read_committed} gets. */
+    long firstCommittedOffset(String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                with("isolation.level", "read_committed"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            return await().atMost(LIMIT)
+                    .until(() -> consumer.poll(Duration.ofMillis(200)).records(partition), read -> !read.isEmpty())
+                    .get(0)
+                    .offset();
+        }
+    }
+
     static byte[] value(long offset) {
         byte[] value = new byte[1_000];
         new Random(offset).nextBytes(value);

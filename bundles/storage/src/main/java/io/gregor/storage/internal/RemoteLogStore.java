@@ -7,6 +7,9 @@ import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.internal.transport.BoundListeners;
 import io.gregor.shared.registration.AdvertisedListeners;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
@@ -50,12 +53,14 @@ public final class RemoteLogStore implements RemoteLogs, AutoCloseable {
         RemoteLogManagerConfig remote = new RemoteLogManagerConfig(config.values());
         applyTimeouts(remote);
         LogManager local = logs.manager();
+        Path firstLogDir = config.logDirs().get(0);
+        deleteCachedIndexes(firstLogDir.resolve(StoredLogs.REMOTE_INDEXES));
         manager = PluggedRemoteLogManager.start(
                 new Plugins(storage(remote, loader), metadata(remote, loader)),
                 remote,
                 new Node(
                         config.nodeId(),
-                        config.logDirs().get(0).toString(),
+                        firstLogDir.toString(),
                         clusterId,
                         endpoint(remote.remoteLogMetadataManagerListenerName(), bound)),
                 Time.SYSTEM,
@@ -70,6 +75,21 @@ public final class RemoteLogStore implements RemoteLogs, AutoCloseable {
     public RemoteLogStore(RemoteLogsState left) {
         applyTimeouts(new RemoteLogManagerConfig(left.config()));
         manager = left.manager();
+    }
+
+    /**
+     * Kafka does not sync these copies, even at a clean stop. A transaction index that a power loss has cut can look
+     * valid and hide an abort, so none is kept. The folder stays, since it may be a link or a mount point.
+     */
+    private static void deleteCachedIndexes(Path cache) throws IOException {
+        if (!Files.isDirectory(cache)) {
+            return;
+        }
+        try (DirectoryStream<Path> indexes = Files.newDirectoryStream(cache, "*_*.{index,timeindex,txnindex}")) {
+            for (Path index : indexes) {
+                Files.delete(index);
+            }
+        }
     }
 
     private static @Nullable RemoteStorageManager storage(RemoteLogManagerConfig remote, ClassLoader loader) {
