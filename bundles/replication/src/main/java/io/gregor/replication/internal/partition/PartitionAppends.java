@@ -1,6 +1,5 @@
 package io.gregor.replication.internal.partition;
 
-import io.gregor.internal.replication.ProducerLimit;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.concurrent.locks.Lock;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -74,16 +74,16 @@ public final class PartitionAppends {
                 requireEnoughInSync(partition, log);
             }
             partition.beforeAppend(log);
-            LogAppendInfo appended = one.hasGaps()
-                    ? GappedAppend.append(
-                            log,
-                            records,
-                            leadership.leaderEpoch(),
-                            partition.broker().time(),
-                            UnifiedLog.newValidatorMetricsRecorder(
-                                    partition.broker().logs().topicStats().allTopicsStats()))
-                    : log.appendAsLeader(
-                            records, leadership.leaderEpoch(), origin, local, one.guard(), one.transactionVersion());
+            LogAppendInfo appended;
+            try {
+                appended = appendToLog(partition, log, leadership.leaderEpoch(), one, origin, local);
+            } catch (OutOfOrderSequenceException outOfOrder) {
+                stored = stored(log, records.firstBatch());
+                if (stored == null) {
+                    throw outOfOrder;
+                }
+                return stored;
+            }
             if (first != null && isNewProducer) {
                 partition.unknownProducers().forget(first.producerId());
                 client.afterNewProducer(partition.topicPartition(), first.producerId());
@@ -102,31 +102,37 @@ public final class PartitionAppends {
         }
     }
 
+    private static LogAppendInfo appendToLog(
+            Partition partition,
+            UnifiedLog log,
+            int leaderEpoch,
+            PartitionRecords one,
+            AppendOrigin origin,
+            RequestLocal local) {
+        return one.hasGaps()
+                ? GappedAppend.append(
+                        log,
+                        one.records(),
+                        leaderEpoch,
+                        partition.broker().time(),
+                        UnifiedLog.newValidatorMetricsRecorder(
+                                partition.broker().logs().topicStats().allTopicsStats()))
+                : log.appendAsLeader(one.records(), leaderEpoch, origin, local, one.guard(), one.transactionVersion());
+    }
+
     /** The earlier append of this batch, if any. A producer must learn of it, whatever a filter says of the retry. */
     private static @Nullable LogAppendSummary stored(UnifiedLog log, RecordBatch batch) {
-        if (batch.hasProducerId() && ProducerLimit.isKnown(log, batch.producerId())) {
-            // A copy, because an append on the producer's previous connection may change the entry meanwhile.
-            Object[] latest = log.producerStateManager()
-                    .lastEntry(batch.producerId())
-                    .filter(entry -> entry.producerEpoch() == batch.producerEpoch())
-                    .map(entry -> entry.batchMetadata().toArray())
-                    .orElse(new Object[0]);
-            for (Object one : latest) {
-                if (one instanceof BatchMetadata stored
-                        && stored.firstSeq() == batch.baseSequence()
-                        && stored.lastSeq() == batch.lastSequence()) {
-                    return new LogAppendSummary(
-                            stored.firstOffset(),
-                            stored.lastOffset(),
-                            stored.timestamp(),
-                            log.logStartOffset(),
-                            RecordValidationStats.EMPTY,
-                            List.of(),
-                            LeaderHwChange.NONE);
-                }
-            }
-        }
-        return null;
+        BatchMetadata stored = StoredBatches.find(log, batch);
+        return stored == null
+                ? null
+                : new LogAppendSummary(
+                        stored.firstOffset(),
+                        stored.lastOffset(),
+                        stored.timestamp(),
+                        log.logStartOffset(),
+                        RecordValidationStats.EMPTY,
+                        List.of(),
+                        LeaderHwChange.NONE);
     }
 
     private static void requireEnoughInSync(Partition partition, UnifiedLog log) {
