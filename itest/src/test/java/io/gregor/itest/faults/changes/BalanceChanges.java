@@ -16,6 +16,15 @@ import org.apache.kafka.common.utils.Time;
 public final class BalanceChanges implements Part {
     private static final String CHANGE = "balance";
 
+    /** The plugin counts a move when it has ended, and a large one can take longer than a step may. */
+    private record Progress(String shown, long bytesToCopy) {
+        static final Progress ENDED = new Progress("ended", 0);
+
+        boolean isBehind(Progress next) {
+            return !next.shown.equals(shown) || next.bytesToCopy < bytesToCopy;
+        }
+    }
+
     private Testbed testbed;
     private Steps steps;
     private boolean isFilled;
@@ -76,11 +85,16 @@ public final class BalanceChanges implements Part {
             if (!hasOrder()) {
                 shell(command);
             }
-            for (String shown = ""; !shown.equals("ended"); ) {
-                String before = shown;
-                shown = steps.read("the progress of " + command, () -> {
-                    String now = hasOrder() ? shell("balance:show") : "ended";
-                    assertThat(now).isNotEqualTo(before);
+            Progress progress = new Progress("", 0);
+            while (!progress.equals(Progress.ENDED)) {
+                Progress before = progress;
+                progress = steps.read("the progress of " + command, () -> {
+                    Progress now = hasOrder()
+                            ? new Progress(
+                                    shell("balance:show"),
+                                    Balancing.bytesToCopy(testbed.admin()).orElse(Long.MAX_VALUE))
+                            : Progress.ENDED;
+                    assertThat(now).matches(before::isBehind, "is beyond " + before);
                     return now;
                 });
             }
