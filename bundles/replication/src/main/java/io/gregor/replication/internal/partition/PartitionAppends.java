@@ -78,7 +78,7 @@ public final class PartitionAppends {
             try {
                 appended = appendToLog(partition, log, leadership.leaderEpoch(), one, origin, local);
             } catch (OutOfOrderSequenceException outOfOrder) {
-                stored = stored(log, records.firstBatch());
+                stored = one.hasGaps() ? null : stored(log, records.firstBatch()); // with gaps: looked up above
                 if (stored == null) {
                     throw outOfOrder;
                 }
