@@ -32,7 +32,7 @@ public final class Batches {
                                 .toArray(SimpleRecord[]::new)));
     }
 
-    static ProduceRequest produce(TopicPartition partition, MemoryRecords batch) {
+    public static ProduceRequest produce(TopicPartition partition, MemoryRecords batch) {
         ProduceRequestData data = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(30_000);
         data.topicData()
                 .add(new TopicProduceData()
