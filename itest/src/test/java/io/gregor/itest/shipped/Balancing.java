@@ -3,16 +3,13 @@ package io.gregor.itest.shipped;
 import io.gregor.itest.cluster.NodeSpec;
 import io.gregor.itest.cluster.Waits;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -38,30 +35,27 @@ public final class Balancing {
         return found;
     }
 
-    /** The bytes that new replicas lack, beside the largest replica of their partition. Empty without a reassignment. */
-    public static OptionalLong bytesToCopy(Admin admin) {
-        Map<TopicPartition, PartitionReassignment> moves =
+    /** The bytes that the new replicas of reassignments and of moves between disks lack, beside the largest replica. */
+    public static long bytesToCopy(Admin admin) {
+        Map<TopicPartition, PartitionReassignment> reassignments =
                 Waits.get(admin.listPartitionReassignments().reassignments());
-        if (moves.isEmpty()) {
-            return OptionalLong.empty();
-        }
-        Set<Integer> brokers = new HashSet<>();
-        moves.values().forEach(move -> brokers.addAll(move.replicas()));
-        Map<Integer, Map<String, LogDirDescription>> disks =
-                Waits.get(admin.describeLogDirs(brokers).allDescriptions());
-        long lacking = 0;
-        for (Map.Entry<TopicPartition, PartitionReassignment> move : moves.entrySet()) {
-            ToLongFunction<Integer> size = broker -> disks.get(broker).values().stream()
-                    .map(disk -> disk.replicaInfos().get(move.getKey()))
-                    .mapToLong(replica -> replica == null ? 0 : replica.size())
-                    .max()
-                    .orElse(0);
-            long largest =
-                    move.getValue().replicas().stream().mapToLong(size).max().orElse(0);
-            for (Integer added : move.getValue().addingReplicas()) {
-                lacking += largest - size.applyAsLong(added);
-            }
-        }
-        return OptionalLong.of(lacking);
+        List<Integer> brokers = Waits.get(admin.describeCluster().nodes()).stream()
+                .map(Node::id)
+                .toList();
+        Map<TopicPartition, Long> largest = new HashMap<>();
+        Map<TopicPartition, List<Long>> copies = new HashMap<>();
+        Waits.get(admin.describeLogDirs(brokers).allDescriptions()).forEach((broker, disks) -> disks.values()
+                .forEach(disk -> disk.replicaInfos().forEach((partition, replica) -> {
+                    largest.merge(partition, replica.size(), Math::max);
+                    PartitionReassignment move = reassignments.get(partition);
+                    if (replica.isFuture()
+                            || (move != null && move.addingReplicas().contains(broker))) {
+                        copies.computeIfAbsent(partition, key -> new ArrayList<>())
+                                .add(replica.size());
+                    }
+                })));
+        return copies.entrySet().stream()
+                .flatMapToLong(each -> each.getValue().stream().mapToLong(size -> largest.get(each.getKey()) - size))
+                .sum();
     }
 }

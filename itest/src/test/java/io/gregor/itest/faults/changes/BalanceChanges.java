@@ -10,13 +10,17 @@ import io.gregor.itest.shipped.Balancing;
 import io.gregor.itest.shipped.Operator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.utils.Time;
 
 /** Has the plugin {@code balance} fill a fourth broker, and empty it again. Owned by the thread of the changes. */
 public final class BalanceChanges implements Part {
     private static final String CHANGE = "balance";
 
-    /** The plugin counts a move when it has ended, and a large one can take longer than a step may. */
+    /**
+     * The plugin counts a move when it has ended, and a large one can take longer than a step may. So its bytes count
+     * too. They are compared with those of the reading before, since a copy can begin late or be set back by a fault.
+     */
     private record Progress(String shown, long bytesToCopy) {
         static final Progress ENDED = new Progress("ended", 0);
 
@@ -85,17 +89,14 @@ public final class BalanceChanges implements Part {
             if (!hasOrder()) {
                 shell(command);
             }
-            Progress progress = new Progress("", 0);
-            while (!progress.equals(Progress.ENDED)) {
-                Progress before = progress;
-                progress = steps.read("the progress of " + command, () -> {
+            AtomicReference<Progress> last = new AtomicReference<>(new Progress("", 0));
+            while (!last.get().equals(Progress.ENDED)) {
+                steps.await("the progress of " + command, () -> {
                     Progress now = hasOrder()
-                            ? new Progress(
-                                    shell("balance:show"),
-                                    Balancing.bytesToCopy(testbed.admin()).orElse(Long.MAX_VALUE))
+                            ? new Progress(shell("balance:show"), Balancing.bytesToCopy(testbed.admin()))
                             : Progress.ENDED;
+                    Progress before = last.getAndSet(now);
                     assertThat(now).matches(before::isBehind, "is beyond " + before);
-                    return now;
                 });
             }
             return shell("balance:wait").strip();

@@ -40,6 +40,9 @@ final class Run {
     /** Longer than the limit, to tell a slow cluster from one that is stuck. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    /** Each step of a change has a limit of its own. This one must outlast a throttled balance of a long run's logs. */
+    private static final int CHANGE_MINUTES = 20;
+
     private final Options options;
     private final Selection selection;
     private final Workload workload;
@@ -90,7 +93,8 @@ final class Run {
                 step -> check("not-healed", () -> makeFault(step)),
                 hosts::checkLogs);
         check("not-healed", this::awaitHealing);
-        check("change-hangs", () -> changes.orTimeout(5, TimeUnit.MINUTES).join());
+        check("change-hangs", () -> changes.orTimeout(CHANGE_MINUTES, TimeUnit.MINUTES)
+                .join());
         if (!timeline.findings().isEmpty()) {
             hosts.dumpThreads();
         }
@@ -132,18 +136,23 @@ final class Run {
         }
     }
 
-    /** Waits for the end of the present change, and lets no other begin during the action. */
+    /**
+     * Waits for the end of the present change, and lets no other begin during the action. After a finding it leaves the
+     * action out, because a change that has failed may still be at work in the cluster.
+     */
     private void excludeChanges(Runnable action) {
         try {
-            if (!changeTurn.tryAcquire(10, TimeUnit.MINUTES)) {
-                throw new IllegalStateException("a fault or a change has not ended in 10 minutes");
+            if (!changeTurn.tryAcquire(CHANGE_MINUTES, TimeUnit.MINUTES)) {
+                throw new IllegalStateException("a fault or a change has not ended in " + CHANGE_MINUTES + " minutes");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(interrupted);
         }
         try {
-            action.run();
+            if (timeline.findings().isEmpty()) {
+                action.run();
+            }
         } finally {
             changeTurn.release();
         }
