@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 public interface RequestGate {
     /**
      * The correlation id of the ApiVersions request with which the node tries itself. The gate takes it for the request's
-     * API key, so that it alone can go to a new dispatch.
+     * API key, so that it alone can go to a new dispatch, and be closed if that does not answer.
      */
     int TRIAL = Integer.MIN_VALUE;
 

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,7 +126,7 @@ final class RequestPause {
 
     /** Closes the connection of a trial without an answer, which would stay in flight for ever. */
     void closeTrial() {
-        onEachGate((role, gate) -> gate.closeUnanswered(key -> key == ApiKeys.API_VERSIONS.id));
+        onEachGate((role, gate) -> gate.closeUnanswered(key -> key == RequestGate.TRIAL));
     }
 
     /** Lets all requests through. */

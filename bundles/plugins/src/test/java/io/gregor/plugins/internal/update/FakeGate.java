@@ -17,6 +17,7 @@ final class FakeGate implements RequestGate {
     final List<ApiKeys> closed = new ArrayList<>();
 
     boolean keepsDispatch;
+    boolean isTrialInFlight;
 
     private final ScriptedTime time;
     private final Map<ApiKeys, Long> inFlightSinceMs = new EnumMap<>(ApiKeys.class);
@@ -68,6 +69,7 @@ final class FakeGate implements RequestGate {
     public void closeUnanswered(IntPredicate apiKeys) {
         inFlight(apiKeys).forEach(key -> closed.add(ApiKeys.forId(key)));
         closed.forEach(this::respond);
+        isTrialInFlight &= !apiKeys.test(TRIAL);
     }
 
     @Override

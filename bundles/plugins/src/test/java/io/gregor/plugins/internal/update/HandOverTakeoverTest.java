@@ -219,9 +219,10 @@ class HandOverTakeoverTest {
     }
 
     @Test
-    void successorThatDoesNotAnswerNeverServes() throws Exception {
+    void successorThatDoesNotAnswerNeverServesAndOnlyItsTrialIsClosed() throws Exception {
         node.on("start transport 2", () -> {
             isAnswering = role -> role == Role.CONTROLLER;
+            node.broker.isTrialInFlight = true;
             node.broker.receive(ApiKeys.API_VERSIONS);
         });
         add("transport");
@@ -230,7 +231,8 @@ class HandOverTakeoverTest {
         takeover.back();
 
         assertThat(node.events).doesNotContain("switch to transport 2").contains("end transport 1");
-        assertThat(node.broker.closed).containsExactly(ApiKeys.API_VERSIONS);
+        assertThat(node.broker.isTrialInFlight).isFalse();
+        assertThat(node.broker.closed).isEmpty();
         assertWhole("transport 1");
     }
 

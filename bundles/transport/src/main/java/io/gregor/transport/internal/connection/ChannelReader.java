@@ -200,7 +200,7 @@ final class ChannelReader {
     }
 
     private void deliver(ClientConnection connection, long nowNs) throws IOException {
-        FrameIntake intake = transport.gate().receiver(connection.frames());
+        FrameIntake intake = transport.gate().receiver(connection);
         connection.mute();
         if (intake == null) {
             waiting.add(connection);

@@ -35,6 +35,9 @@ public final class RoleGate implements RequestGate {
     private volatile @Nullable IntPredicate held;
     private volatile @Nullable FrameIntake kept;
 
+    /** The connection that has sent the latest {@link #TRIAL}. A broken dispatch may not have noted its request. */
+    private volatile @Nullable ClientConnection trial;
+
     /** Handshakes go on while the handlers are away, and must see the APIs that will come back. */
     private volatile @Nullable ApiVersionsResponses versionsBefore;
 
@@ -47,20 +50,24 @@ public final class RoleGate implements RequestGate {
         this.versions = versions;
     }
 
-    /** What takes the complete frame; null if it must wait. */
+    /** What takes the connection's complete frame; null if it must wait. */
     @Nullable
-    FrameIntake receiver(FrameReader frames) {
+    FrameIntake receiver(ClientConnection connection) {
         FrameIntake registered = intake.current(); // first, since it is only unregistered after it is kept
         FrameIntake previous = kept;
         IntPredicate keys = held;
         if (keys == null && previous == null) {
             return registered;
         }
-        int key = apiKey(frames.lend());
+        int key = apiKey(connection.frames().lend());
         if (keys != null && keys.test(key)) {
             return null;
         }
-        return previous == null || key == TRIAL ? registered : previous;
+        if (key == TRIAL) {
+            trial = connection;
+            return registered;
+        }
+        return previous == null ? registered : previous;
     }
 
     private static int apiKey(ByteBuffer frame) {
@@ -156,7 +163,8 @@ public final class RoleGate implements RequestGate {
     private Stream<ClientConnection> inFlight(IntPredicate apiKeys) {
         return processors.connections().filter(connection -> {
             ConnectionState.Exchange now = connection.exchange();
-            return now.isResponsePending() && !connection.writer().isBusy() && apiKeys.test(now.lastApiKey());
+            int key = connection.equals(trial) ? TRIAL : now.lastApiKey();
+            return now.isResponsePending() && !connection.writer().isBusy() && apiKeys.test(key);
         });
     }
 
@@ -164,6 +172,7 @@ public final class RoleGate implements RequestGate {
     public synchronized void open() {
         kept = null;
         held = null;
+        trial = null;
         versionsBefore = null;
         awaitTurn();
     }
