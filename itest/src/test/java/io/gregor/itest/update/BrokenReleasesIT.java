@@ -11,11 +11,15 @@ import io.gregor.itest.plugins.version.FailingActivator;
 import io.gregor.itest.plugins.version.FailingComponent;
 import io.gregor.itest.security.SecuredNode;
 import io.gregor.testkit.RawClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ListTransactionsRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +37,8 @@ import org.osgi.framework.Constants;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BrokenReleasesIT {
     private static final String COMPONENTS = "Service-Component";
+    private static final String INLINE_LIMIT = "gregor.inline.request.max.us";
+    private static final int BURST = 50;
 
     @TempDir
     private static Path home;
@@ -161,11 +167,24 @@ class BrokenReleasesIT {
         assertThat(reason(refused("bundle=io.gregor.transactions: "))).contains("hand-over");
     }
 
+    /** The node tries itself with ApiVersions. Those of clients stay in flight long enough only if none is inline. */
     @Test
     void dispatchAnswersNothing() throws Exception {
         next.activating("dispatch", SilentIntakeActivator.class, jar -> {});
+        assertThat(node.shell("config:set " + INLINE_LIMIT + "=0").status()).isZero();
 
-        assertThat(reason(refused("bundle=io.gregor.dispatch: "))).contains("answer");
+        String output = assertRefused("bundle=io.gregor.dispatch: ", () -> {
+            CompletableFuture<Finished> update = CompletableFuture.supplyAsync(() -> apply("100ms"));
+            IntStream.range(0, 8)
+                    .mapToObj(client -> CompletableFuture.runAsync(
+                            () -> askForVersionsUntil(update), task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            return update.join();
+        });
+
+        assertThat(reason(output)).contains("answer");
+        assertThat(node.shell("config:unset " + INLINE_LIMIT).status()).isZero();
     }
 
     /** Comes last, because its request stays in flight, and an update of a stateful bundle would wait for it. */
@@ -182,6 +201,23 @@ class BrokenReleasesIT {
                 return update.join();
             }
         });
+    }
+
+    /** Sends bursts, so that the node has the next request as soon as it has responded. */
+    private static void askForVersionsUntil(Future<?> end) {
+        byte[] request = RawClient.bytes(new ApiVersionsRequest.Builder().build(), 1);
+        try (RawClient client = RawClient.connect(node.port())) {
+            while (!end.isDone()) {
+                for (int sent = 0; sent < BURST; sent++) {
+                    client.sendFrame(request);
+                }
+                for (int read = 0; read < BURST; read++) {
+                    client.readFrame();
+                }
+            }
+        } catch (IOException closed) {
+            throw new AssertionError("a client has lost its connection", closed);
+        }
     }
 
     private static String reason(String output) {
