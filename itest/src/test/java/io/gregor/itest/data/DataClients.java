@@ -1,6 +1,7 @@
 package io.gregor.itest.data;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.cluster.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -88,5 +90,11 @@ public final class DataClients {
             }
         }
         return records;
+    }
+
+    /** The producers that a partition's leader knows. */
+    public static List<ProducerState> activeProducers(Admin admin, TopicPartition partition) {
+        return Waits.get(admin.describeProducers(List.of(partition)).partitionResult(partition))
+                .activeProducers();
     }
 }

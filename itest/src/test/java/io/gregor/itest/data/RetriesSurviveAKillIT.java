@@ -83,13 +83,9 @@ class RetriesSurviveAKillIT {
                 .isEqualTo(VALUES);
     }
 
-    private static ProducerState onlyProducer(DataClients clients) throws Exception {
+    private static ProducerState onlyProducer(DataClients clients) {
         try (Admin admin = clients.admin()) {
-            return admin.describeProducers(List.of(PARTITION))
-                    .partitionResult(PARTITION)
-                    .get()
-                    .activeProducers()
-                    .get(0);
+            return DataClients.activeProducers(admin, PARTITION).get(0);
         }
     }
 

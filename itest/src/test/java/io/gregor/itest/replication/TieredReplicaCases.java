@@ -1,6 +1,5 @@
 package io.gregor.itest.replication;
 
-import static io.gregor.itest.cluster.Waits.get;
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.ClusterClients;
 import io.gregor.itest.cluster.ClusterTopics;
 import io.gregor.itest.cluster.ReplicaLogs;
+import io.gregor.itest.data.DataClients;
 import java.util.List;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -84,9 +84,7 @@ public class TieredReplicaCases {
     }
 
     private List<Long> producers(TopicPartition partition) {
-        return get(cluster.admin().describeProducers(List.of(partition)).partitionResult(partition))
-                .activeProducers()
-                .stream()
+        return DataClients.activeProducers(cluster.admin(), partition).stream()
                 .map(ProducerState::producerId)
                 .toList();
     }

@@ -236,12 +236,8 @@ class TransactionsIT {
         }
     }
 
-    private static ProducerState producerState(Admin admin, TopicPartition partition) throws Exception {
-        return admin.describeProducers(List.of(partition))
-                .partitionResult(partition)
-                .get()
-                .activeProducers()
-                .get(0);
+    private static ProducerState producerState(Admin admin, TopicPartition partition) {
+        return DataClients.activeProducers(admin, partition).get(0);
     }
 
     @Test
