@@ -3,11 +3,12 @@ package io.gregor.itest.shipped;
 import io.gregor.itest.cluster.NodeSpec;
 import io.gregor.itest.cluster.Waits;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -39,23 +40,35 @@ public final class Balancing {
     public static long bytesToCopy(Admin admin) {
         Map<TopicPartition, PartitionReassignment> reassignments =
                 Waits.get(admin.listPartitionReassignments().reassignments());
+        List<Replica> replicas = replicas(admin);
+        Map<TopicPartition, Long> largest =
+                replicas.stream().collect(Collectors.toMap(Replica::partition, Replica::size, Math::max));
+        return replicas.stream()
+                .filter(replica -> replica.isFuture() || replica.isAddedBy(reassignments))
+                .mapToLong(replica -> largest.get(replica.partition()) - replica.size())
+                .sum();
+    }
+
+    private static List<Replica> replicas(Admin admin) {
         List<Integer> brokers = Waits.get(admin.describeCluster().nodes()).stream()
                 .map(Node::id)
                 .toList();
-        Map<TopicPartition, Long> largest = new HashMap<>();
-        Map<TopicPartition, List<Long>> copies = new HashMap<>();
-        Waits.get(admin.describeLogDirs(brokers).allDescriptions()).forEach((broker, disks) -> disks.values()
-                .forEach(disk -> disk.replicaInfos().forEach((partition, replica) -> {
-                    largest.merge(partition, replica.size(), Math::max);
-                    PartitionReassignment move = reassignments.get(partition);
-                    if (replica.isFuture()
-                            || (move != null && move.addingReplicas().contains(broker))) {
-                        copies.computeIfAbsent(partition, key -> new ArrayList<>())
-                                .add(replica.size());
-                    }
-                })));
-        return copies.entrySet().stream()
-                .flatMapToLong(each -> each.getValue().stream().mapToLong(size -> largest.get(each.getKey()) - size))
-                .sum();
+        List<Replica> replicas = new ArrayList<>();
+        for (var broker :
+                Waits.get(admin.describeLogDirs(brokers).allDescriptions()).entrySet()) {
+            for (LogDirDescription disk : broker.getValue().values()) {
+                disk.replicaInfos()
+                        .forEach((partition, log) ->
+                                replicas.add(new Replica(partition, broker.getKey(), log.size(), log.isFuture())));
+            }
+        }
+        return replicas;
+    }
+
+    private record Replica(TopicPartition partition, int broker, long size, boolean isFuture) {
+        boolean isAddedBy(Map<TopicPartition, PartitionReassignment> reassignments) {
+            PartitionReassignment move = reassignments.get(partition);
+            return move != null && move.addingReplicas().contains(broker);
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Testbed;
+import io.gregor.itest.shipped.Balancing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -196,9 +197,12 @@ record ReplicaChanges(Testbed testbed, Steps steps, Settings settings) {
     }
 
     private void awaitEnd(Map<TopicPartition, List<Integer>> plan) {
-        steps.awaitOnAll(testbed.nodes(), "the new replicas", node -> assertThat(
-                        replicasAt(node).entrySet())
-                .containsAll(plan.entrySet()));
+        for (Node node : testbed.nodes()) {
+            steps.awaitCopy(
+                    "the new replicas on node " + node.id(),
+                    () -> Balancing.bytesToCopy(testbed.admin()),
+                    () -> assertThat(replicasAt(node)).containsAllEntriesOf(plan));
+        }
     }
 
     private static Map<TopicPartition, List<Integer>> replicasAt(Node node) {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Time;
 
@@ -57,6 +59,20 @@ public final class Steps {
     /** Waits until an assertion holds. */
     public void await(String what, Step assertion) {
         repeat(what, assertion, this::isOverdue);
+    }
+
+    /** Waits for a copy, whose size grows with the run. The minute begins anew whenever less is left than just before. */
+    void awaitCopy(String what, LongSupplier left, Step assertion) {
+        AtomicLong before = new AtomicLong(Long.MAX_VALUE);
+        AtomicLong advancedMs = new AtomicLong(nowMs());
+        Step step = () -> {
+            long now = left.getAsLong();
+            if (now < before.getAndSet(now)) {
+                advancedMs.set(nowMs());
+            }
+            assertion.run();
+        };
+        repeat(what, step, beginMs -> isOverdue(advancedMs.get()));
     }
 
     void awaitOnAll(List<Node> nodes, String what, Consumer<Node> assertion) {

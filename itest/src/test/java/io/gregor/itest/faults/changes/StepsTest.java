@@ -43,6 +43,21 @@ class StepsTest {
         assertThat(time.milliseconds()).isGreaterThanOrEqualTo(60_000);
     }
 
+    @Test
+    void copyTakesAsLongAsItAdvances() {
+        steps.awaitCopy("copy", () -> 600_000 - time.milliseconds(), failingUntil(600_000));
+
+        assertThat(time.milliseconds()).isGreaterThanOrEqualTo(600_000);
+    }
+
+    @Test
+    void copyFailsAMinuteAfterItBeganToFallBehind() {
+        assertThatThrownBy(() ->
+                        steps.awaitCopy("copy", () -> Math.abs(100_000 - time.milliseconds()), failingUntil(600_000)))
+                .hasMessage("copy: refused");
+        assertThat(time.milliseconds()).isBetween(159_000L, 162_000L);
+    }
+
     private Steps.Step failingUntil(long endMs) {
         return () -> {
             if (time.milliseconds() < endMs) {

@@ -7,14 +7,17 @@ import io.gregor.itest.faults.Schedule;
 import io.gregor.itest.faults.Testbed;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -84,8 +87,10 @@ public record Health(Testbed testbed) {
     }
 
     private Stream<String> partitionComplaints() {
+        Map<TopicPartition, PartitionReassignment> moves =
+                get(testbed.admin().listPartitionReassignments().reassignments());
         return partitions().entrySet().stream()
-                .filter(partition -> !isWhole(partition.getValue()))
+                .filter(partition -> !isWhole(partition.getValue(), Optional.ofNullable(moves.get(partition.getKey()))))
                 .map(partition -> "%s has isr=%s of replicas=%s"
                         .formatted(
                                 partition.getKey(),
@@ -93,9 +98,12 @@ public record Health(Testbed testbed) {
                                 ids(partition.getValue().replicas())));
     }
 
-    private static boolean isWhole(TopicPartitionInfo partition) {
-        return partition.leader() != null
-                && partition.isr().size() == partition.replicas().size();
+    /** A replica that a reassignment adds is no damage, however long it copies. The change waits for it. */
+    private static boolean isWhole(TopicPartitionInfo partition, Optional<PartitionReassignment> move) {
+        List<Integer> lacking = new ArrayList<>(ids(partition.replicas()));
+        lacking.removeAll(ids(partition.isr()));
+        move.map(PartitionReassignment::addingReplicas).ifPresent(lacking::removeAll);
+        return partition.leader() != null && lacking.isEmpty();
     }
 
     public static List<Integer> ids(List<org.apache.kafka.common.Node> brokers) {
