@@ -3,6 +3,7 @@ package io.gregor.itest.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.load.Load;
@@ -174,10 +175,9 @@ class BrokenReleasesIT {
         assertThat(node.shell("config:set " + INLINE_LIMIT + "=0").status()).isZero();
 
         String output = assertRefused("bundle=io.gregor.dispatch: ", () -> {
-            CompletableFuture<Finished> update = CompletableFuture.supplyAsync(() -> apply("100ms"));
+            CompletableFuture<Finished> update = Background.supply(() -> apply("100ms"));
             IntStream.range(0, 8)
-                    .mapToObj(client -> CompletableFuture.runAsync(
-                            () -> askForVersionsUntil(update), task -> new Thread(task).start()))
+                    .mapToObj(client -> Background.run(() -> askForVersionsUntil(update)))
                     .toList()
                     .forEach(CompletableFuture::join);
             return update.join();
@@ -194,7 +194,7 @@ class BrokenReleasesIT {
         next.activating("handlers-transactions", SilentActivator.class, jar -> {});
 
         assertRefused("bundle=io.gregor.handlers-transactions: its handlers do not respond: unanswered=1", () -> {
-            CompletableFuture<Finished> update = CompletableFuture.supplyAsync(() -> apply("8s"));
+            CompletableFuture<Finished> update = Background.supply(() -> apply("8s"));
             await().until(() -> node.shell("update:show").output().contains("watching"));
             try (RawClient client = RawClient.connect(node.port())) {
                 client.send(new ListTransactionsRequest.Builder(new ListTransactionsRequestData()).build(), 1);
