@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -90,7 +89,7 @@ public record Health(Testbed testbed) {
         Map<TopicPartition, PartitionReassignment> moves =
                 get(testbed.admin().listPartitionReassignments().reassignments());
         return partitions().entrySet().stream()
-                .filter(partition -> !isWhole(partition.getValue(), Optional.ofNullable(moves.get(partition.getKey()))))
+                .filter(partition -> !isWhole(partition.getValue(), added(moves.get(partition.getKey()))))
                 .map(partition -> "%s has isr=%s of replicas=%s"
                         .formatted(
                                 partition.getKey(),
@@ -99,11 +98,15 @@ public record Health(Testbed testbed) {
     }
 
     /** A replica that a reassignment adds is no damage, however long it copies. The change waits for it. */
-    private static boolean isWhole(TopicPartitionInfo partition, Optional<PartitionReassignment> move) {
+    private static boolean isWhole(TopicPartitionInfo partition, List<Integer> added) {
         List<Integer> lacking = new ArrayList<>(ids(partition.replicas()));
         lacking.removeAll(ids(partition.isr()));
-        move.map(PartitionReassignment::addingReplicas).ifPresent(lacking::removeAll);
+        lacking.removeAll(added);
         return partition.leader() != null && lacking.isEmpty();
+    }
+
+    private static List<Integer> added(PartitionReassignment move) {
+        return move == null ? List.of() : move.addingReplicas();
     }
 
     public static List<Integer> ids(List<org.apache.kafka.common.Node> brokers) {
