@@ -59,9 +59,12 @@ final class FloorLog {
         return first;
     }
 
+    /** An offset whose position is forgotten reads from the start of the file, which is where the loads ask for it. */
     Records read(long offset, int maxBytes) {
-        return offset == endOffset
-                ? MemoryRecords.EMPTY
-                : file.slice(positions.floorEntry(offset).getValue(), maxBytes);
+        if (offset == endOffset) {
+            return MemoryRecords.EMPTY;
+        }
+        var batch = positions.floorEntry(offset);
+        return file.slice(batch == null ? 0 : batch.getValue(), maxBytes);
     }
 }
