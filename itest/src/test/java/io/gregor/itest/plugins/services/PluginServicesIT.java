@@ -5,6 +5,7 @@ import static io.gregor.itest.cluster.Waits.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.update.NextRelease;
 import io.gregor.testkit.RawClient;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -133,7 +133,7 @@ class PluginServicesIT {
         call("follow steady");
         List<String> written = new ArrayList<>();
 
-        var update = CompletableFuture.supplyAsync(() -> node.shell("update:apply " + next + " --for 100ms"));
+        var update = Background.supply(() -> node.shell("update:apply " + next + " --for 100ms"));
         try (RawClient client = ProbeClient.connect(node.port())) {
             for (int after = 0; after < 3; after += update.isDone() ? 1 : 0) {
                 String value = Integer.toString(written.size());
