@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.gregor</groupId>
     <artifactId>gregor</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>tools</artifactId>
   <description>The commands that never run in a node: gregor check, format, demo and shell. A plain jar.</description>
