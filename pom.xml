@@ -18,55 +18,55 @@
   </licenses>
 
   <modules>
-    <module>bundles/engine</module>
-    <module>bundles/api</module>
-    <module>bundles/internal-api</module>
-    <module>shared</module>
-    <module>build/testing</module>
-    <module>build/testkit</module>
-    <module>bundles/node</module>
-    <module>bundles/transport</module>
-    <module>bundles/dispatch</module>
-    <module>bundles/security-tls</module>
-    <module>bundles/security-sasl</module>
-    <module>bundles/quotas</module>
-    <module>bundles/plugins</module>
-    <module>bundles/metadata</module>
-    <module>bundles/controller</module>
-    <module>bundles/storage</module>
-    <module>bundles/replication</module>
-    <module>bundles/groups</module>
-    <module>bundles/transactions</module>
-    <module>bundles/share</module>
-    <module>bundles/telemetry</module>
-    <module>bundles/services</module>
-    <module>bundles/broker</module>
-    <module>bundles/cluster</module>
-    <module>bundles/handlers-cluster</module>
-    <module>bundles/handlers-data</module>
-    <module>bundles/handlers-groups</module>
-    <module>bundles/handlers-transactions</module>
-    <module>bundles/handlers-admin</module>
-    <module>bundles/shell</module>
-    <module>bundles/http</module>
-    <module>bundles/prometheus</module>
-    <module>bundles/console</module>
-    <module>bundles/contracts</module>
-    <module>bundles/guardrails</module>
-    <module>bundles/transforms</module>
-    <module>bundles/faults</module>
-    <module>bundles/balance</module>
-    <module>bundles/example-echo</module>
-    <module>bundles/example-masking</module>
-    <module>bundles/example-audit</module>
-    <module>tools</module>
+    <module>bundles/base/engine</module>
+    <module>bundles/base/api</module>
+    <module>bundles/base/internal-api</module>
+    <module>bundles/base/shared</module>
+    <module>sdk/testing</module>
+    <module>sdk/testkit</module>
+    <module>bundles/operations/node</module>
+    <module>bundles/network/transport</module>
+    <module>bundles/network/dispatch</module>
+    <module>bundles/network/security-tls</module>
+    <module>bundles/network/security-sasl</module>
+    <module>bundles/network/quotas</module>
+    <module>bundles/operations/plugins</module>
+    <module>bundles/data/metadata</module>
+    <module>bundles/data/controller</module>
+    <module>bundles/data/storage</module>
+    <module>bundles/data/replication</module>
+    <module>bundles/data/groups</module>
+    <module>bundles/data/transactions</module>
+    <module>bundles/data/share</module>
+    <module>bundles/operations/telemetry</module>
+    <module>bundles/operations/services</module>
+    <module>bundles/data/broker</module>
+    <module>bundles/operations/cluster</module>
+    <module>bundles/handlers/handlers-cluster</module>
+    <module>bundles/handlers/handlers-data</module>
+    <module>bundles/handlers/handlers-groups</module>
+    <module>bundles/handlers/handlers-transactions</module>
+    <module>bundles/handlers/handlers-admin</module>
+    <module>bundles/operations/shell</module>
+    <module>bundles/operations/http</module>
+    <module>bundles/operations/prometheus</module>
+    <module>bundles/operations/console</module>
+    <module>bundles/shipped-plugins/contracts</module>
+    <module>bundles/shipped-plugins/guardrails</module>
+    <module>bundles/shipped-plugins/transforms</module>
+    <module>bundles/shipped-plugins/faults</module>
+    <module>bundles/shipped-plugins/balance</module>
+    <module>bundles/examples/example-echo</module>
+    <module>bundles/examples/example-masking</module>
+    <module>bundles/examples/example-audit</module>
+    <module>launcher/tools</module>
     <module>launcher</module>
-    <module>build/test-support</module>
-    <module>build/gregor-junit</module>
-    <module>build/archetype</module>
-    <module>build/benchmarks</module>
-    <module>build/architecture</module>
-    <module>build/model-checks</module>
+    <module>sdk/test-support</module>
+    <module>sdk/gregor-junit</module>
+    <module>sdk/archetype</module>
+    <module>itest/benchmarks</module>
+    <module>itest/architecture</module>
+    <module>itest/model-checks</module>
     <module>itest</module>
   </modules>
 
@@ -97,7 +97,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.37</logback.version>
 
-    <!-- what the two APIs are compared with: jars in build/baseline, put there by build/baseline/renew -->
+    <!-- what the two APIs are compared with: jars in .mvn/baseline, put there by .mvn/baseline/renew -->
     <api.baseline>0.2.0-070990ed</api.baseline>
     <internal-api.baseline>0.2.0-9a303c61</internal-api.baseline>
 
@@ -466,7 +466,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-checkstyle-plugin</artifactId>
         <configuration>
-          <configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
+          <configLocation>${maven.multiModuleProjectDirectory}/.ci/lint/checkstyle.xml</configLocation>
           <propertyExpansion>root=${maven.multiModuleProjectDirectory}</propertyExpansion>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <consoleOutput>true</consoleOutput>
@@ -542,7 +542,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
         <checkstyle.skip>false</checkstyle.skip>
       </properties>
       <modules>
-        <module>build/error-prone</module>
+        <module>.ci/lint/error-prone</module>
       </modules>
     </profile>
   </profiles>

@@ -14,7 +14,7 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>../tools/src/main/completion</directory>
+      <directory>tools/src/main/completion</directory>
       <outputDirectory>tools</outputDirectory>
     </fileSet>
     <fileSet>
@@ -66,7 +66,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>../bundles/engine/target/licenses</directory>
+      <directory>../bundles/base/engine/target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
       <includes>
         <include>*/**/*LICENSE*</include>
@@ -74,7 +74,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>../bundles/contracts/target/licenses</directory>
+      <directory>../bundles/shipped-plugins/contracts/target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
       <includes>
         <include>*/**/*LICENSE*</include>
@@ -82,7 +82,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>../bundles/transforms/target/licenses</directory>
+      <directory>../bundles/shipped-plugins/transforms/target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
       <includes>
         <include>*/**/*LICENSE*</include>

@@ -16,7 +16,7 @@ class PackageAdviceTest {
     void advisesWhatTheRunningReleaseCanDo(String script, String advice, @TempDir Path base) throws Exception {
         Files.createFile(
                 Files.createDirectories(base.resolve("releases/old/bin")).resolve(script));
-        String line = ". ../build/packaging/deb/postinst; base=$1; is_in_use() { true; }; delete_unused_releases";
+        String line = ". packaging/deb/postinst; base=$1; is_in_use() { true; }; delete_unused_releases";
 
         Process process = new ProcessBuilder("sh", "-c", line, "postinst", base.toString())
                 .redirectErrorStream(true)

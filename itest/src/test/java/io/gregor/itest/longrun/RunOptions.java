@@ -42,7 +42,7 @@ public record RunOptions(int repetitions, long seed, Map<Integer, String> progra
         Path libs = Path.of(System.getProperty(KAFKA_LIBS, ""));
         String[] jars = libs.toFile().list((folder, name) -> name.startsWith("kafka_"));
         if (jars == null || jars.length == 0) {
-            throw refused(KAFKA_LIBS, libs.toString(), "the directory that build/kafka-libs prints");
+            throw refused(KAFKA_LIBS, libs.toString(), "the directory that itest/kafka-libs prints");
         }
         return libs;
     }

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** The distribution carries its manual, and accounts for every library in it. */
 class DistributionIT {
-    private static final Path ENGINE_LIBRARIES = Path.of("../bundles/engine/target/lib");
-    private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/prometheus/target/lib");
-    private static final Path PLUGINS_LIBRARIES = Path.of("../bundles/plugins/target/lib");
+    private static final Path ENGINE_LIBRARIES = Path.of("../bundles/base/engine/target/lib");
+    private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/operations/prometheus/target/lib");
+    private static final Path PLUGINS_LIBRARIES = Path.of("../bundles/operations/plugins/target/lib");
 
     @Test
     void archiveHasTheManualAndTheLicences() throws IOException {
@@ -87,10 +87,10 @@ class DistributionIT {
                 DISTRIBUTION.resolve("tools"),
                 ENGINE_LIBRARIES,
                 PROMETHEUS_LIBRARIES,
-                Path.of("../bundles/contracts/target/lib"),
-                Path.of("../bundles/transforms/target/lib"),
+                Path.of("../bundles/shipped-plugins/contracts/target/lib"),
+                Path.of("../bundles/shipped-plugins/transforms/target/lib"),
                 PLUGINS_LIBRARIES,
-                Path.of("../bundles/shell/target/lib"))) {
+                Path.of("../bundles/operations/shell/target/lib"))) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".jar"))

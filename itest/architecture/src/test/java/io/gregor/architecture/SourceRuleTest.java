@@ -1,0 +1,77 @@
+package io.gregor.architecture;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Rules that are checked on the source files of the bundles and the launcher. */
+class SourceRuleTest {
+    private static final int MAX_CLASSES = 40;
+    private static final Pattern LOGGER = Pattern.compile("getLogger\\(\\s*(?:\"([^\"]+)\"|(\\w+)\\.class)");
+
+    @Test
+    void noPackageHasMoreThanFortyClasses() {
+        Map<Path, Long> sizes = sources().stream().collect(groupingBy(Path::getParent, counting()));
+
+        assertThat(sizes).isNotEmpty().allSatisfy((folder, classes) -> assertThat(classes)
+                .as("classes in %s; divide it by topic", folder)
+                .isLessThanOrEqualTo(MAX_CLASSES));
+    }
+
+    /** Operators have these names in their {@code logback.xml}. */
+    @Test
+    void releasedLoggersKeepTheirNames() throws IOException {
+        Set<String> loggers = new HashSet<>();
+        for (Path file : sources()) {
+            String source = Files.readString(file);
+            for (Matcher logger = LOGGER.matcher(source); logger.find(); ) {
+                loggers.add(logger.group(1) != null ? logger.group(1) : qualified(logger.group(2), source));
+            }
+        }
+
+        List<String> listed = Files.readAllLines(Path.of("src/test/resources/released-loggers.txt"));
+        assertThat(listed)
+                .isNotEmpty()
+                .filteredOn(released -> !loggers.contains(released))
+                .as("lost loggers; a class that is renamed or moved passes its released name to getLogger")
+                .isEmpty();
+        assertThat(loggers)
+                .filteredOn(logger -> !listed.contains(logger))
+                .as("new loggers; add them to released-loggers.txt")
+                .isEmpty();
+    }
+
+    /** The launcher tells a failed activation from a failed bind or deactivation by the name of the method. */
+    @Test
+    void activateMethodsAreNamedActivateOrStart() throws IOException {
+        Pattern method = Pattern.compile("@Activate\\s[\\w\\s]*void (\\w+)");
+        Set<String> names = new HashSet<>();
+        for (Path file : sources()) {
+            method.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
+        }
+
+        assertThat(names).isNotEmpty().isSubsetOf("activate", "start");
+    }
+
+    private static String qualified(String type, String source) {
+        Matcher imported = Pattern.compile("import (\\S+\\." + type + ");").matcher(source);
+        return imported.find()
+                ? imported.group(1)
+                : source.substring("package ".length(), source.indexOf(';')) + "." + type;
+    }
+
+    private static List<Path> sources() {
+        return Project.productSources().stream().map(Project.ROOT::resolve).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package io.gregor.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Each module has a place in the tree at which the build and its checks find it. */
+class TreeTest {
+    private static final String GROUPS = "network|handlers|data|operations|shipped-plugins|examples";
+
+    /** The import rules exempt {@code bundles/base}, so its members are named. */
+    @Test
+    void eachModuleIsInAKnownPlace() {
+        assertThat(MavenModule.all())
+                .extracting(MavenModule::folder)
+                .isNotEmpty()
+                .allSatisfy(folder -> assertThat(folder)
+                        .matches("bundles/base/(api|engine|internal-api|shared)"
+                                + "|(bundles/(" + GROUPS + ")|sdk|itest|\\.ci/lint)/[^/]+"
+                                + "|launcher|launcher/tools|itest"));
+    }
+
+    @Test
+    void rootPomBuildsEachBundle() {
+        assertThat(Project.filesEndingIn("/pom.xml"))
+                .filteredOn(pom -> pom.startsWith("bundles/"))
+                .map(pom -> new MavenModule(Path.of(pom).getParent().toString()))
+                .containsExactlyInAnyOrderElementsOf(MavenModule.below("bundles"));
+    }
+
+    @Test
+    void sourceRulesReadEachModuleOfTheDistribution() {
+        List<String> sources = Project.productSources();
+
+        assertThat(MavenModule.all())
+                .filteredOn(module -> sources.stream().noneMatch(file -> file.startsWith(module.folder() + "/src/")))
+                .allMatch(module -> module.folder().matches("(sdk|itest|\\.ci)\\b.*"));
+    }
+
+    @Test
+    void errorProneChecksAllCodeThatUsersRun() {
+        List<PathMatcher> included = Pattern.compile("<include>(.*)</include>")
+                .matcher(Project.read(".ci/lint/error-prone/pom.xml"))
+                .results()
+                .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
+                .toList();
+
+        assertThat(MavenModule.all())
+                .filteredOn(module -> !module.folder().matches("(itest|\\.ci)\\b.*"))
+                .map(module -> Path.of(module.folder(), "src/main/java/io/gregor/Any.java"))
+                .allMatch(source -> included.stream().anyMatch(include -> include.matches(source)));
+    }
+}
