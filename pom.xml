@@ -93,6 +93,7 @@
     <osgi.log.version>1.5.0</osgi.log.version>
     <osgi.function.version>1.2.0</osgi.function.version>
     <osgi.promise.version>1.3.0</osgi.promise.version>
+    <asm.version>9.9.1</asm.version>
     <jline.version>3.30.17</jline.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.37</logback.version>

@@ -24,7 +24,7 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-tree</artifactId>
-      <version>9.9.1</version>
+      <version>${asm.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

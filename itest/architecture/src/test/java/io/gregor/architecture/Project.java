@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** The text files of the source tree, by their paths from its root. Immutable. */
 final class Project {
     static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+    static final Path DISTRIBUTION = ROOT.resolve("launcher/target/gregor");
 
     /** Other modules build into {@code target} while these tests run. */
     private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", "__pycache__", ".git", ".idea");

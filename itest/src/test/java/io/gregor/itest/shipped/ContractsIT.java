@@ -105,6 +105,29 @@ class ContractsIT {
                 .contains("line=1");
     }
 
+    /** Avro reads such attributes with Jackson's annotations, which the bundle must import. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            decimal | {"type":"bytes","logicalType":"decimal","precision":9,"scale":2}                                  | 0207
+            connect | {"type":"record","name":"V","fields":[{"name":"n","type":"int"}],"connect.name":"shop.orders.V"} | 0e
+            nested  | {"type":"array","items":"int","connect.parameters":{"scale":"2"}}                                 | 020e00
+            """)
+    void avroSchemaWithFurtherAttributesIsEnforced(String topic, String schema, String good) throws IOException {
+        Path file = Files.writeString(directory.resolve("schema"), schema);
+        operator.run("topic:create " + topic);
+        operator.run("contract:set " + topic + " --avro " + file + " --mode reject");
+
+        assertThat(send(Stream.of(good, good + "ff")
+                        .map(hex -> new SimpleRecord(HexFormat.of().parseHex(hex)))
+                        .map(record -> MemoryRecords.withRecords(Compression.NONE, record))
+                        .map(records -> Batches.produce(new TopicPartition(topic, 0), records))
+                        .toArray(ProduceRequest[]::new)))
+                .containsExactly("offset 0", "INVALID_RECORD [0]");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "none,compression.type=lz4",

@@ -17,6 +17,7 @@ import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.dialect.DefaultDialectRegistry;
 import com.networknt.schema.path.NodePath;
+import com.networknt.schema.serialization.JsonMapperFactory;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -95,6 +96,8 @@ final class JsonSchema implements CompiledSchema {
                         .locale(Locale.ROOT)
                         .regularExpressionFactory(BoundedValidation::pattern)
                         .build())
+                // A registry holds JSON, even if the name of a reference ends in ".yaml".
+                .nodeReader(reader -> reader.yamlMapper(JsonMapperFactory.getInstance()))
                 .schemaLoader(loader -> loader.fetchRemoteResources(false)
                         .allow(address -> address.toString().matches("https?://json-schema\\.org/draft[\\w/-]++")
                                 || find.apply(address.toString()).isPresent()))

@@ -144,6 +144,14 @@ class JsonSchemaTest {
         assertThatThrownBy(() -> compile("{\"$ref\":\"#\"}")).isInstanceOf(IllegalArgumentException.class);
     }
 
+    @Test
+    void aReferenceIsJsonWhateverItsName() {
+        CompiledSchema schema =
+                Format.JSON.compile("{\"$ref\":\"id.yaml\"}", Map.of("id.yaml", "{\"type\":\"integer\"}"), "");
+
+        assertThat(verdict(schema, "{}", Wanted.NOTHING)).contains("integer expected");
+    }
+
     private static CompiledSchema compile(String text) {
         return Format.JSON.compile(text, Map.of(), "");
     }
