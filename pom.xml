@@ -102,6 +102,10 @@
     <api.baseline>0.2.0-070990ed</api.baseline>
     <internal-api.baseline>0.2.0-9a303c61</internal-api.baseline>
 
+    <!-- The tags of the unit tests that are left out, and of the integration tests that run. See the profiles. -->
+    <excludedGroups>slow</excludedGroups>
+    <gregor.it.groups>quick</gregor.it.groups>
+
     <!-- The linters run with -Plint. -->
     <spotless.check.skip>true</spotless.check.skip>
     <checkstyle.skip>true</checkstyle.skip>
@@ -448,6 +452,11 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
         <version>${spotless.version}</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/main/java/**/*.java</include>
+              <include>src/test/java/**/*.java</include>
+              <include>docs/extend/examples/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
             </palantirJavaFormat>
@@ -536,6 +545,52 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
   </build>
 
   <profiles>
+    <!-- The same as no profile. -->
+    <profile>
+      <id>quick</id>
+    </profile>
+    <profile>
+      <id>all</id>
+      <properties>
+        <excludedGroups/>
+        <gregor.it.groups>any() | none()</gregor.it.groups>
+      </properties>
+    </profile>
+    <!-- Tests that the command line selects run whatever their tier is. -->
+    <profile>
+      <id>by-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <id>by-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <gregor.it.groups>any() | none()</gregor.it.groups>
+      </properties>
+    </profile>
+    <profile>
+      <id>by-tag</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <gregor.it.groups>${groups}</gregor.it.groups>
+      </properties>
+    </profile>
     <profile>
       <id>lint</id>
       <properties>

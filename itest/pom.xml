@@ -16,8 +16,6 @@
     <jmx.exporter.version>1.0.1</jmx.exporter.version>
     <!-- Test JVMs for each core. With more, their nodes wait for the CPU so long that time limits fail. -->
     <gregor.it.forks>1.5C</gregor.it.forks>
-    <!-- The tags of the tests that run; by default, all. -->
-    <groups>any() | none()</groups>
   </properties>
 
   <dependencies>
@@ -174,6 +172,7 @@
             <configuration>
               <!-- Several classes at a time, since they wait much. Each JVM has its own ports and shared node. -->
               <forkCount>${gregor.it.forks}</forkCount>
+              <groups>${gregor.it.groups}</groups>
               <excludedGroups>timed</excludedGroups>
             </configuration>
           </execution>
@@ -183,7 +182,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>timed &amp; (${groups})</groups>
+              <groups>timed &amp; (${gregor.it.groups})</groups>
               <reportNameSuffix>timed</reportNameSuffix>
             </configuration>
           </execution>
@@ -206,13 +205,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <properties>
-        <groups>quick</groups>
-      </properties>
-    </profile>
-  </profiles>
 </project>

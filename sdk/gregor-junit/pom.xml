@@ -123,6 +123,7 @@
         </executions>
         <configuration>
           <argLine>${argLine} -Xmx512m</argLine>
+          <groups>${gregor.it.groups}</groups>
         </configuration>
       </plugin>
       <plugin>
@@ -138,13 +139,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <properties>
-        <skipITs>true</skipITs>
-      </properties>
-    </profile>
-  </profiles>
 </project>

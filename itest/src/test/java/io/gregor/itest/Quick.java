@@ -6,7 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** A test for {@code mvn verify -Pquick}: it uses the {@link SharedNode}, restarts nothing and waits for no timeout. */
+/**
+ * An integration test that plain {@code mvn verify} runs; the others need {@code -Pall}. It either holds one of Gregor's
+ * main promises, or costs little: it uses the {@link SharedNode}, restarts nothing and waits for no timeout.
+ */
 @Tag("quick")
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Each module has a place in the tree at which the build and its checks find it. */
+/** Each module and each test has a place in the tree at which the build and its checks find it. */
 class TreeTest {
     private static final String GROUPS = "network|handlers|data|operations|shipped-plugins|examples";
 
@@ -54,5 +54,20 @@ class TreeTest {
                 .filteredOn(module -> !module.folder().matches("(itest|\\.ci)\\b.*"))
                 .map(module -> Path.of(module.folder(), "src/main/java/io/gregor/Any.java"))
                 .allMatch(source -> included.stream().anyMatch(include -> include.matches(source)));
+    }
+
+    /** Maven takes no class of such a name for a test. */
+    @Test
+    void clusterTestRunsEachClassOfCases() {
+        String suite = Project.read("itest/src/test/java/io/gregor/itest/ClusterIT.java");
+
+        assertThat(Project.filesEndingIn("Cases.java"))
+                .map(Project::className)
+                .isNotEmpty()
+                .filteredOn(cases -> !Pattern.compile("(?m)^ +@Nested\\s+class \\w+ extends " + cases + "\\b")
+                        .matcher(suite)
+                        .find())
+                .as("these never run; give each a @Nested subclass in ClusterIT")
+                .isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * The bundle that serves Produce and Fetch is replaced repeatedly under load. No connection is dropped, no request
  * fails, and no previous bundle stays installed.
  */
+@Quick
 class HandlersAreSwappedUnderLoadIT {
     private static final int BUSY = 64;
     /** The number of swaps per test; {@code -Dgregor.it.swaps=20} raises it. */

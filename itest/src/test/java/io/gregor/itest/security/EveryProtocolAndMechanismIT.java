@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.ShellSocket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** With every security protocol and mechanism, valid clients get their principal and invalid ones are refused. */
+@Quick
 class EveryProtocolAndMechanismIT {
     private static final List<String> VALUES = List.of("1", "2", "3");
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.testkit.RawClient;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The plugin {@code contracts} in one node: its libraries, its commands, and the log under its gaps. */
+@Quick
 class ContractsIT {
     private static GregorProcess node;
     private static Operator operator;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gregor.itest.Quick;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The distribution carries its manual, and accounts for every library in it. */
+@Quick
 class DistributionIT {
     private static final Path ENGINE_LIBRARIES = Path.of("../bundles/base/engine/target/lib");
     private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/operations/prometheus/target/lib");

@@ -7,10 +7,12 @@ import io.gregor.testkit.FreePorts;
 import io.gregor.testkit.RawClient;
 import java.util.Map;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("quick")
 class BrokersComeAndGoIT {
     @RegisterExtension
     final GregorCluster kafka =

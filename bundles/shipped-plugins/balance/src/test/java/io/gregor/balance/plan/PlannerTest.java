@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class PlannerTest {
     private final List<Layout.Partition> partitions = new ArrayList<>();
 
     /** Sizes are log-normal with this sigma. With a bias, brokers with low ids have more replicas. */
+    @Tag("slow")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "ten new brokers, 5, 90, 0, 1.5",

@@ -20,9 +20,11 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.ServiceReference;
 
+@Tag("slow")
 class FilterWatchdogModelTest {
     private final ModelCheck check = new ModelCheck()
             .ignore(

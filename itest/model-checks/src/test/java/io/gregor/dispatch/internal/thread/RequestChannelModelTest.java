@@ -11,8 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.server.common.RequestLocal;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RequestChannelModelTest {
     private final ModelCheck check =
             new ModelCheck().atomic("ReentrantLock", "tryLock").uninterrupted("HandlerParker", "park");

@@ -15,8 +15,10 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FollowerLogModelTest {
     private final ModelCheck check = new ModelCheck()
             .ignore("InSyncReplicas|EpochCheckpoint|IndexPages|PartitionListeners|ManualTime|MemoryRecords", ".*");

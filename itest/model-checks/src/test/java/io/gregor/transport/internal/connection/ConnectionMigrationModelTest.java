@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ConnectionMigrationModelTest {
     @Test
     void responsesFollowTheirConnectionInOrder() {

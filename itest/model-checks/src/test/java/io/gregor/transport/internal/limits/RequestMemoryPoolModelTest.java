@@ -10,8 +10,10 @@ import io.gregor.transport.internal.metrics.SampleWindows;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RequestMemoryPoolModelTest {
     private static final int UNIT = RequestMemoryPool.INITIAL_BYTES;
 
