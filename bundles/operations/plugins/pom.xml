@@ -64,7 +64,7 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-tree</artifactId>
-      <version>9.9.1</version>
+      <version>${asm.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -75,6 +75,12 @@
     <dependency>
       <groupId>io.gregor</groupId>
       <artifactId>testing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>testkit</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

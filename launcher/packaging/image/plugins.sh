@@ -5,7 +5,7 @@
 copy_plugins() {
   local deploy=$GREGOR_HOME/deploy list=$GREGOR_HOME/mounted-plugins name names=() before=() plugin plugins=(/mnt/shared/plugins/*)
   [[ -w $GREGOR_HOME ]] || fail "home=$GREGOR_HOME is not writable by uid=$EUID; mount a volume there that this user owns"
-  mkdir -p "$deploy"
+  (umask go-w && mkdir -p "$deploy")
   # Kubernetes makes a volume writable for the pod's fsGroup when it mounts it.
   [[ ! -O $deploy ]] || chmod -R go-w "$deploy"
   [[ ! -r $mounted/shipped-plugins ]] || read -r -d '' -a names <"$mounted/shipped-plugins" || true

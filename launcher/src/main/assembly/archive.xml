@@ -9,6 +9,14 @@
 
   <!-- Only what the distribution is made of: someone may have used target/gregor as a home. -->
   <fileSets>
+    <!-- Only the top folder, for its mode: an update refuses a release that others can write to. -->
+    <fileSet>
+      <directory>${project.build.directory}/gregor</directory>
+      <outputDirectory>.</outputDirectory>
+      <excludes>
+        <exclude>*/**</exclude>
+      </excludes>
+    </fileSet>
     <fileSet>
       <directory>${project.build.directory}/gregor/bin</directory>
       <outputDirectory>bin</outputDirectory>
@@ -20,6 +28,8 @@
       <includes>
         <include>bundles/**</include>
         <include>config/**</include>
+        <!-- Without an entry of its own, tar would give the folder a mode by the umask, which the node may refuse. -->
+        <include>deploy</include>
         <include>deploy/README</include>
         <include>examples/**</include>
         <include>lib/**</include>

@@ -8,6 +8,21 @@
   <includeBaseDirectory>false</includeBaseDirectory>
 
   <fileSets>
+    <!-- Two empty folders. A dependency set would give them a mode by the umask, and the node may then refuse their jars. -->
+    <fileSet>
+      <directory>src/main/deploy</directory>
+      <outputDirectory>plugins</outputDirectory>
+      <excludes>
+        <exclude>README</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>src/main/deploy</directory>
+      <outputDirectory>examples</outputDirectory>
+      <excludes>
+        <exclude>README</exclude>
+      </excludes>
+    </fileSet>
     <fileSet>
       <directory>src/main/bin</directory>
       <outputDirectory>bin</outputDirectory>

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.plugins.plain.OwnAssignor;
+import io.gregor.testkit.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,7 @@ class AssignorsIT {
     void aPluginsAssignorServesAndStaysWhenItsJarIsGone(@TempDir Path home) throws Exception {
         Path jar = PluginJar.plain()
                 .classes(OwnAssignor.class)
-                .writeTo(Files.createDirectories(home.resolve("deploy")).resolve("assignor.jar"));
+                .writeTo(Folders.deploy(home).resolve("assignor.jar"));
         try (GregorProcess node = GregorProcess.start(
                         home,
                         "group.consumer.assignors=" + OwnAssignor.class.getName(),

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.plugins.extensions.SecretTopicsAuthorizer;
-import java.nio.file.Files;
+import io.gregor.testkit.Folders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -38,7 +38,7 @@ class AuthorizersAreSwappedWithoutAGapIT {
 
     @Test
     void asTheClassOfAKey() throws Exception {
-        Files.createDirectories(home.resolve("deploy"));
+        Folders.deploy(home);
         drop(home, "Key", 0);
         try (GregorProcess node =
                 GregorProcess.start(home, "authorizer.class.name=" + SecretTopicsAuthorizer.class.getName())) {

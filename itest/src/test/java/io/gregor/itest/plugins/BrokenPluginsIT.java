@@ -9,6 +9,7 @@ import io.gregor.itest.ShellSocket;
 import io.gregor.itest.plugins.version.FailingActivator;
 import io.gregor.itest.plugins.version.FailingComponent;
 import io.gregor.itest.plugins.version.HangingActivator;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,7 +148,7 @@ class BrokenPluginsIT {
 
     @Test
     void brokenAndHangingPluginsBlockNeitherTheStartNorOtherPlugins(@TempDir Path other) throws Exception {
-        Files.createDirectory(other.resolve("deploy"));
+        Folders.deploy(other);
         PluginJar.named("io.gregor.itest.hangs", "1.0.0")
                 .imports("org.osgi.framework")
                 .activator(HangingActivator.class)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.plugins.plain.Edition;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ public class CatchUpCases {
                 .classes(Edition.class)
                 .writeTo(Files.createDirectories(hidden.resolve("libs")).resolve("a.jar"));
         Files.writeString(hidden.resolve("rules.txt"), rules);
-        Files.move(hidden, hidden.resolveSibling("rules-1.0"));
+        Files.move(Folders.protect(hidden), hidden.resolveSibling("rules-1.0"));
     }
 
     private Path deploy(int broker) {

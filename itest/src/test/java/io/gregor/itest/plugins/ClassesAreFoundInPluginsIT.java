@@ -10,6 +10,7 @@ import io.gregor.itest.plugins.extensions.RecordingReporter;
 import io.gregor.itest.plugins.extensions.SecretTopicsAuthorizer;
 import io.gregor.itest.plugins.extensions.SharedQuotaCallback;
 import io.gregor.itest.plugins.extensions.ShortNamesPolicy;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.RawClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class ClassesAreFoundInPluginsIT {
 
     @BeforeEach
     void makeDeploy() throws Exception {
-        deploy = Files.createDirectories(home.resolve("deploy"));
+        deploy = Folders.deploy(home);
     }
 
     @Test

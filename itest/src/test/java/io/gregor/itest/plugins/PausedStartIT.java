@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.plugins.version.HeldActivator;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class PausedStartIT {
         PluginJar.named("io.gregor.itest.held", "1.0.0")
                 .imports("org.osgi.framework")
                 .activator(HeldActivator.class)
-                .writeTo(Files.createDirectory(home.resolve("deploy")).resolve("held.jar"));
+                .writeTo(Folders.deploy(home).resolve("held.jar"));
         Path held = home.resolve(HeldActivator.FILE);
 
         try (GregorProcess node = GregorProcess.launch(home)) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.plugins.plain.Edition;
 import io.gregor.itest.plugins.plain.KafkaPlugins;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ class PlainJarsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        deploy = Files.createDirectories(home.resolve("deploy"));
+        deploy = Folders.deploy(home);
         folder(deploy.resolve("acme-1.0"), "1");
         int port = GregorProcess.freePort();
         int controllerPort = GregorProcess.freePort();
@@ -191,7 +192,7 @@ class PlainJarsIT {
     @Test
     @Order(9)
     void aFolderThatOthersCanChangeIsTakenOnceTheyCannot() throws Exception {
-        Path hidden = Files.createDirectory(deploy.resolve(".open"));
+        Path hidden = Folders.protect(Files.createDirectory(deploy.resolve(".open")));
         Files.setPosixFilePermissions(
                 PluginJar.plain().classes(Utils.class).writeTo(hidden.resolve("a.jar")),
                 PosixFilePermissions.fromString("rw-rw-rw-"));
@@ -213,7 +214,7 @@ class PlainJarsIT {
                 .classes(Edition.class)
                 .writeTo(libs.resolve("library.jar"));
         PluginJar.plain().classes(CreateTopicPolicy.class, Utils.class).writeTo(libs.resolve("kafka-clients.jar"));
-        return folder;
+        return Folders.protect(folder);
     }
 
     private static PluginJar jar(String edition) {

@@ -2,6 +2,7 @@ package io.gregor.itest.plugins;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gregor.testkit.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,6 +132,7 @@ public final class PluginJar {
     public Path writeTo(Path file) throws IOException {
         Path part = file.resolveSibling("." + file.getFileName() + ".part");
         Files.write(part, bytes());
-        return Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return Files.move(
+                Folders.protect(part), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,6 +116,7 @@ class PluginsComeAndGoIT {
     void aHalfWrittenJarIsTakenWhenItIsWhole() throws Exception {
         byte[] all = VersionPlugin.jar("1.0.0").bytes();
         Path jar = deploy.resolve("versioned.jar");
+        Files.createFile(jar, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--")));
         Files.write(jar, Arrays.copyOf(all, all.length / 2));
         VersionPlugin.drop(node.home(), "other.jar", "0.9.0");
         awaitServed("0.9.0");
@@ -144,7 +146,7 @@ class PluginsComeAndGoIT {
         mode(deploy, "rwxr-xr-x");
         awaitServed("2.0.0");
 
-        Path elsewhere = Files.createDirectory(node.home().resolve("elsewhere"));
+        Path elsewhere = Folders.protect(Files.createDirectory(node.home().resolve("elsewhere")));
         mode(elsewhere, "rwxrwxrwx");
         Path target = VersionPlugin.jar("3.0.0").writeTo(elsewhere.resolve("versioned.jar"));
         Files.delete(unsafe);

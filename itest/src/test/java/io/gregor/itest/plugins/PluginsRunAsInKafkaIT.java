@@ -11,6 +11,7 @@ import io.gregor.itest.plugins.filters.SerializingFilter;
 import io.gregor.itest.plugins.filters.WorkingFilter;
 import io.gregor.itest.plugins.plain.RulesPolicy;
 import io.gregor.itest.update.NextRelease;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class PluginsRunAsInKafkaIT {
 
     @BeforeAll
     static void start() throws Exception {
-        deploy = Files.createDirectories(home.resolve("deploy"));
+        deploy = Folders.deploy(home);
         deployRules("rules-1", "first");
         node = GregorProcess.start(home, "create.topic.policy.class.name=" + RulesPolicy.class.getName());
         admin = ExtensionJars.admin(node);
@@ -130,7 +131,7 @@ class PluginsRunAsInKafkaIT {
                 .text("META-INF/services/" + RulesPolicy.Rule.class.getName(), RulesPolicy.Refuse.class.getName())
                 .writeTo(hidden.resolve("rules.jar"));
         Files.writeString(hidden.resolve(RulesPolicy.SETTINGS), settings);
-        Files.move(hidden, deploy.resolve(name));
+        Files.move(Folders.protect(hidden), deploy.resolve(name));
     }
 
     private static void assertRefusal(String text) {

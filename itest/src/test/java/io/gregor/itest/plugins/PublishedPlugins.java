@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -22,15 +22,13 @@ public final class PublishedPlugins {
 
     /** Copies a plugin into {@code deploy/NAME-VERSION}. The version is the test's; the jars are always the same. */
     public static Path deploy(Path home, String name, int version) throws IOException {
-        Path hidden = Files.createDirectories(home.resolve("deploy/.copying"));
+        Path hidden = Files.createDirectories(Folders.deploy(home).resolve(".copying"));
         try (Stream<Path> jars = Files.list(Path.of(System.getProperty(DIRECTORY), name))) {
             for (Path jar : jars.toList()) {
-                Files.setPosixFilePermissions(
-                        Files.copy(jar, hidden.resolve(jar.getFileName())),
-                        PosixFilePermissions.fromString("rw-r--r--"));
+                Files.copy(jar, hidden.resolve(jar.getFileName()));
             }
         }
-        return Files.move(hidden, hidden.resolveSibling(name + "-" + version));
+        return Files.move(Folders.protect(hidden), hidden.resolveSibling(name + "-" + version));
     }
 
     /** Deploys it on a running node, and waits until it serves. */

@@ -11,6 +11,7 @@ import io.gregor.itest.load.Load;
 import io.gregor.itest.plugins.trial.MarkingFilter;
 import io.gregor.itest.plugins.trial.MarkingHandler;
 import io.gregor.itest.plugins.trial.TrialActivator;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +169,7 @@ class TrialsIT {
         assertThat(refusal("plugin:try " + lacking)).contains("com.example.missing");
 
         Path half = elsewhere.resolve("half.jar");
-        Files.write(half, new byte[] {'P', 'K', 3, 4});
+        Folders.protect(Files.write(half, new byte[] {'P', 'K', 3, 4}));
         assertThat(refusal("plugin:try " + half)).contains("half.jar");
         assertThat(refusal("plugin:try " + elsewhere.resolve("none.jar"))).contains("none.jar");
         assertThat(refusal("plugin:try relative.jar")).contains("must be an absolute path");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ class WatchIT {
         Files.setPosixFilePermissions(
                 Files.writeString(project.resolve("mvnd"), "#!/bin/sh\ncp src/main/watched.jar target/\n"),
                 PosixFilePermissions.fromString("rwx------"));
+        Folders.protect(project);
         ProcessBuilder command = Program.gregor(GregorProcess.DISTRIBUTION)
                 .command(List.of("watch", "--home", node.home().toString()));
         command.environment().put("PATH", project + ":" + System.getenv("PATH"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.ShellSocket;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class MarkedSecretsNode implements AutoCloseable {
         format();
         Files.copy(
                 GregorProcess.DISTRIBUTION.resolve("examples/example-masking.jar"),
-                Files.createDirectories(home.resolve("deploy")).resolve("example-masking.jar"));
+                Folders.deploy(home).resolve("example-masking.jar"));
         process = GregorProcess.launch(
                         file.toString(),
                         home,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.ShellSocket;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ public record Operator(Path home) {
         try {
             Files.copy(
                     GregorProcess.DISTRIBUTION.resolve("plugins/" + plugin + ".jar"),
-                    Files.createDirectories(home.resolve("deploy")).resolve(plugin + ".jar"),
+                    Folders.deploy(home).resolve(plugin + ".jar"),
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.plugins.PluginJar;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ class FailuresEndTheNodeIT {
 
     @Test
     void anExceptionInAConstructorEndsTheStartWithItsSettingAndNoSecret() throws IOException {
-        unusable().writeTo(Files.createDirectory(home.resolve("deploy")).resolve("unusable.jar"));
+        unusable().writeTo(Folders.deploy(home).resolve("unusable.jar"));
 
         try (GregorProcess node = GregorProcess.launch(
                 home,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.Quick;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the {@code bash} blocks of docs/start.md in one shell. Each must print the lines of the {@code text} block that
  * follows it, in that order; an ellipsis stands for any text. Owned by the test thread.
  */
+@Quick
 class FirstPageIT {
     private static final Path ROOT = Path.of("..");
     private static final Pattern STEP = Pattern.compile("(?ms)^```bash\n(.*?)^```\n(?:\n```text\n(.*?)^```)?");
@@ -33,6 +35,7 @@ class FirstPageIT {
     private static final String PREAMBLE =
             """
             set -emo pipefail
+            umask 002 # that of an ordinary user on Ubuntu
             trap 'for job in $(jobs -p); do kill -9 -- -$job 2>/dev/null || true; done' EXIT
             """;
 
@@ -84,6 +87,7 @@ class FirstPageIT {
                 .redirectOutput(output.toFile());
         Map<String, String> variables = builder.environment();
         variables.remove("GREGOR_HOME");
+        variables.put("TAR_OPTIONS", "--no-same-permissions"); // as for a user who is not root
         variables.put("HOME", home.toString());
         variables.put("GREGOR_CONFIG_DIR", home.toString());
         variables.put("GREGOR_OPTS", GregorProcess.SHORT_LIVED_JVM);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.plugins.PluginJar;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public final class TieredClients implements AutoCloseable {
                         "org.apache.kafka.common.utils",
                         "org.apache.kafka.server.log.remote.storage")
                 .classes(DirectoryStorage.class)
-                .writeTo(Files.createDirectories(home.resolve("deploy")).resolve("directory.jar"));
+                .writeTo(Folders.deploy(home).resolve("directory.jar"));
         return List.of(
                 "remote.log.storage.system.enable=true",
                 "remote.log.storage.manager.class.name=" + DirectoryStorage.class.getName(),

@@ -9,6 +9,7 @@ import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.RawClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ class ClusterIsUpdatedIT {
     }
 
     private void updateWhileAFollowerStalls(Cluster cluster) throws Exception {
-        Path next = NextRelease.in(Files.createDirectory(releases.resolve("stateful")), VERSION)
+        Path next = NextRelease.in(Folders.protect(Files.createDirectory(releases.resolve("stateful"))), VERSION)
                 .changing(List.of("replication"))
                 .directory();
         TopicPartition stalled = cluster.topics().create("stalled", List.of(1, 3));

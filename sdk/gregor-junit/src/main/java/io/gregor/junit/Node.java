@@ -1,6 +1,7 @@
 package io.gregor.junit;
 
 import io.gregor.junit.client.NotYetException;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.FreePorts;
 import io.gregor.testkit.NodeProcess;
 import io.gregor.testkit.Program;
@@ -105,7 +106,7 @@ final class Node {
                 ports.keySet().stream()
                         .map(name -> name + "://" + address(name))
                         .collect(Collectors.joining(",")));
-        Files.createDirectories(home().resolve("deploy"));
+        Folders.deploy(home());
         workspace.createData(home());
         plugins.forEach(this::deploy);
         Files.createFile(config(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -120,7 +121,7 @@ final class Node {
         try {
             if (!Files.exists(file)) {
                 Files.move(
-                        Files.copy(jar, home().resolve(UUID.randomUUID() + ".part")),
+                        Folders.protect(Files.copy(jar, home().resolve(UUID.randomUUID() + ".part"))),
                         file,
                         StandardCopyOption.ATOMIC_MOVE);
             }

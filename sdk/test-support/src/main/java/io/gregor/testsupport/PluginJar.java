@@ -1,5 +1,6 @@
 package io.gregor.testsupport;
 
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,7 +80,7 @@ record PluginJar(Path path, String name) {
         } else {
             Files.copy(path, beside, StandardCopyOption.REPLACE_EXISTING);
         }
-        return Files.move(beside, deploy.resolve(name + ".jar"), StandardCopyOption.ATOMIC_MOVE);
+        return Files.move(Folders.protect(beside), deploy.resolve(name + ".jar"), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private void pack(Path jar) throws IOException {

@@ -15,7 +15,9 @@ record PluginState(String text, long bundleId) {
     private static final Pattern BROKEN = Pattern.compile("(?m)^state\\s+broken");
 
     static PluginState of(EmbeddedNode node, String name) {
-        Answer answer = node.shell("plugin:show " + name);
+        // The node knows a jar only by its file if it has refused it before reading the manifest.
+        Answer ofFile = node.shell("plugin:show " + name + ".jar");
+        Answer answer = ofFile.status() == 0 ? ofFile : node.shell("plugin:show " + name);
         return new PluginState(answer.status() == 0 ? answer.output() : "", node.newestBundle(name));
     }
 

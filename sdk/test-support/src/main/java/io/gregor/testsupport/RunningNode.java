@@ -36,7 +36,7 @@ record RunningNode(EmbeddedNode node, Path home, boolean isTemporary, int port, 
 
     private static RunningNode start(GregorNodeBuilder settings, Path home, boolean isTemporary) throws IOException {
         try {
-            Path deploy = Files.createDirectories(home.resolve("deploy"));
+            Path deploy = Folders.deploy(home);
             for (PluginJar plugin : settings.plugins()) {
                 plugin.copyTo(deploy);
             }

@@ -8,6 +8,7 @@ import io.gregor.testsupport.docs.Refusals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -86,6 +87,28 @@ class DeployedPluginIT {
         assertThatThrownBy(() -> NODE.deploy(classes))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("com.example.missing", "com.example.absent");
+    }
+
+    @Test
+    void jarThatWasBuiltWithUmask002IsDeployed(@TempDir Path target) throws IOException {
+        Path jar = Files.copy(ECHO, target.resolve("echo.jar"));
+        Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString("rw-rw-r--"));
+
+        NODE.deploy(jar);
+
+        assertThat(echo("deployed")).isEqualTo("deployed");
+    }
+
+    @Test
+    void jarThatIsRefusedUnreadEndsTheWaitWithItsReason() throws IOException {
+        Path file = NODE.home().resolve("deploy/open.jar");
+        Path part = Files.copy(ECHO, NODE.home().resolve("open.part"));
+        Files.move(Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rw-rw-rw-")), file);
+
+        assertThatThrownBy(() -> NODE.awaitPlugin("open"))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("chmod go-w");
+        NODE.remove("open");
     }
 
     @Test

@@ -7,12 +7,16 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Immutable. Unpacks and deletes whole folders. */
+/** Immutable. Unpacks, protects and deletes whole folders. */
 public final class Folders {
     private Folders() {}
 
@@ -32,6 +36,27 @@ public final class Folders {
                 }
             }
         }
+        protect(folder);
+    }
+
+    /** Returns {@code deploy/} of a home. A missing one is created with a mode that the node accepts, whatever the umask is. */
+    public static Path deploy(Path home) throws IOException {
+        return Files.createDirectories(
+                home.resolve("deploy"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
+    }
+
+    /** Does what {@code chmod -R go-w} does, and returns the path. A node refuses code that other users can change. */
+    public static Path protect(Path path) throws IOException {
+        try (Stream<Path> files = Files.walk(path)) {
+            for (Path file : files.filter(one -> !Files.isSymbolicLink(one)).toList()) {
+                Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(file));
+                if (mode.removeAll(PosixFilePermissions.fromString("----w--w-"))) {
+                    Files.setPosixFilePermissions(file, mode);
+                }
+            }
+        }
+        return path;
     }
 
     /** Deletes a folder with all that is in it. */

@@ -18,14 +18,13 @@ import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.DeployFiles;
 import io.gregor.plugins.internal.Deployer;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.update.ManualStopHook;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.services.ServiceRegistrations;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.apache.felix.fileinstall.ArtifactInstaller;
@@ -127,10 +126,7 @@ public final class PluginDeployer implements Deployer.Host {
     /** FileInstall watches the directory only if it exists when FileInstall starts. */
     private void makeDirectory() {
         try {
-            if (Files.notExists(directory)) {
-                Files.createDirectory(
-                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
-            }
+            PluginFolder.createDeploy(directory);
         } catch (IOException fault) {
             LOGGER.warn("plugin directory cannot be created: directory={} reason={}", directory, fault.toString());
         }

@@ -9,9 +9,9 @@ import io.gregor.itest.faults.Node;
 import io.gregor.itest.faults.Part;
 import io.gregor.itest.faults.Testbed;
 import io.gregor.itest.plugins.PluginJar;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -59,8 +59,7 @@ public final class RecordFilterChanges implements Part {
             PluginJar.named(PLUGIN, version())
                     .imports("io.gregor.api", "io.gregor.api.records", "org.osgi.framework")
                     .activator(LoadFilters.class)
-                    .writeTo(Files.createDirectories(node.home().resolve("deploy"))
-                            .resolve("load-filters.jar"));
+                    .writeTo(Folders.deploy(node.home()).resolve("load-filters.jar"));
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.plugins.PluginJar;
+import io.gregor.testkit.Folders;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -55,7 +55,7 @@ final class ProbeClient {
                 .header("Service-Component", "OSGI-INF/probe.xml")
                 .text("OSGI-INF/probe.xml", COMPONENT)
                 .classes(ServicesProbe.class)
-                .writeTo(Files.createDirectories(home.resolve("deploy")).resolve("probe.jar"));
+                .writeTo(Folders.deploy(home).resolve("probe.jar"));
     }
 
     /** Connects from 127.0.0.2, so that an ACL can tell the caller from the broker. */

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -86,6 +87,11 @@ public final class Deployer implements Plugins {
         this.host = host;
         BundleContext context = handover.lasting();
         parts = DeployerParts.of(Time.SYSTEM, handover, runtime, copies, host::swapTimeoutMs, host::config, state);
+        Stream.of("gregor.dist", "gregor.installed")
+                .map(context::getProperty)
+                .filter(Objects::nonNull)
+                .map(Path::of)
+                .forEach(parts.intake()::trust);
         deployment = new Deployment(context, home.resolve("deploy"), parts, host::isNodeReady);
         trials = new Trials(deployment);
         thread = new DeployerThread(state.turn(), new Shift());

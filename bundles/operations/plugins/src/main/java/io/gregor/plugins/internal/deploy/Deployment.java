@@ -6,6 +6,7 @@ import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.resident.plugins.PluginsState.Snapshot;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
@@ -235,7 +236,7 @@ public final class Deployment {
 
     /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
     public Path placeOf(String name, Path jar) throws RefusedChangeException, IOException {
-        parts.intake().checkDirectory(Files.createDirectories(directory));
+        parts.intake().checkDirectory(PluginFolder.createDeploy(directory));
         Path file = directory.resolve(jar.getFileName());
         for (PluginVersions others : byName.values()) {
             if (!others.name().equals(name) && !others.of(file).isEmpty()) {

@@ -20,9 +20,20 @@ final class FileOwnership {
     private static final int STICKY = 01000;
 
     private final String user;
+    private final String otherOwner;
 
     FileOwnership(String user) {
+        this(user, user);
+    }
+
+    private FileOwnership(String user, String otherOwner) {
         this.user = user;
+        this.otherOwner = otherOwner;
+    }
+
+    /** Also accepts files of the owner of this code, which the node runs already. */
+    FileOwnership orOwnerOf(Path code) throws IOException {
+        return new FileOwnership(user, Files.getOwner(code).getName());
     }
 
     /**
@@ -76,7 +87,8 @@ final class FileOwnership {
     }
 
     private void checkOwner(Path file) throws RefusedChangeException, IOException {
-        if (!attributes(file).owner().getName().equals(user)) {
+        String owner = attributes(file).owner().getName();
+        if (!owner.equals(user) && !owner.equals(otherOwner)) {
             throw unsafe(
                     file,
                     "it does not belong to " + user + ", who runs this node",

@@ -24,6 +24,7 @@ public final class JarIntake {
     private static final Logger LOGGER = LoggerFactory.getLogger(JarIntake.class);
 
     private final Path copies;
+    private final List<Path> distributions = new CopyOnWriteArrayList<>();
     private final List<JarCheck> checks = new CopyOnWriteArrayList<>();
     private @Nullable FileOwnership ownership;
     private final AtomicLong count;
@@ -41,6 +42,11 @@ public final class JarIntake {
     public JarIntake(Path copies, AtomicLong count) {
         this.count = count;
         this.copies = copies;
+    }
+
+    /** Lets the plugins that come with this distribution belong to its owner instead of the node's user. Any thread. */
+    public void trust(Path distribution) {
+        distributions.add(distribution);
     }
 
     /** Adds a check that runs for each complete jar. Any thread. */
@@ -154,11 +160,22 @@ public final class JarIntake {
 
     /** Checks that no other user can change the jar or its directory. */
     void checkOwner(Path file) throws RefusedChangeException, IOException {
-        Path directory = file.toAbsolutePath().getParent();
-        if (directory != null) {
-            ownership().check(directory);
+        Path directory = Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
+        FileOwnership rule = ownershipIn(directory);
+        rule.check(directory);
+        rule.check(file);
+    }
+
+    /** A package installs the distribution, and so its plugins, as root. */
+    private FileOwnership ownershipIn(Path directory) throws IOException {
+        for (Path distribution : distributions) {
+            for (Path shipped : List.of(distribution.resolve("plugins"), distribution.resolve("examples"))) {
+                if (Files.exists(shipped) && Files.isSameFile(shipped, directory)) {
+                    return ownership().orOwnerOf(distribution.resolve("bundles"));
+                }
+            }
         }
-        ownership().check(file);
+        return ownership();
     }
 
     /** The owner and mode of a jar or of all in a folder, and of its directory, as a string for detecting changes. */

@@ -67,6 +67,11 @@ public final class PluginFolder {
         Files.write(Files.createFile(file, mode("rw-------")), content);
     }
 
+    /** Creates {@code deploy/} if it is missing, with a mode that the node accepts whatever the umask is. */
+    public static Path createDeploy(Path directory) throws IOException {
+        return Files.notExists(directory) ? Files.createDirectories(directory, mode("rwxr-xr-x")) : directory;
+    }
+
     private static FileAttribute<?> mode(String mode) {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
     }

@@ -2,7 +2,9 @@ package io.gregor.plugins.internal.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ class JarIntakeTest {
 
     @BeforeEach
     void makeIntake() throws IOException {
-        deploy = Files.createDirectory(home.resolve("deploy"));
+        deploy = Folders.deploy(home);
         intake = new JarIntake(home.resolve("copies"));
     }
 
@@ -131,10 +133,34 @@ class JarIntakeTest {
                 .toList();
     }
 
+    /** As with the Debian package and the image, whose files do not belong to the node's user. */
+    @Test
+    void onlyAShippedJarMayBelongToTheOwnerOfTheDistribution() throws Exception {
+        assumeTrue(Files.getAttribute(home, "unix:uid").equals(0), "only root can give a file away");
+        Path shipped = jar("release/plugins/rules.jar");
+        Path deployed = jar("release/deploy/rules.jar");
+        Path foreign = jar("other/plugins/rules.jar");
+        jar("release/bundles/node.jar");
+        for (Path file : PluginFolder.content(deploy)) {
+            Files.setAttribute(file, "unix:uid", 1);
+        }
+        intake.trust(deploy.resolve("release"));
+
+        assertThat(intake.take(shipped)).isPresent();
+        assertThatThrownBy(() -> intake.take(deployed)).hasMessageContaining("does not belong to root");
+        assertThatThrownBy(() -> intake.take(foreign)).hasMessageContaining("does not belong to root");
+        Files.setPosixFilePermissions(shipped, PosixFilePermissions.fromString("rw-rw-r--"));
+        assertThatThrownBy(() -> intake.take(shipped)).hasMessageContaining("can write to it");
+        Files.setAttribute(Folders.protect(shipped), "unix:uid", 2);
+        assertThatThrownBy(() -> intake.take(shipped)).hasMessageContaining("does not belong to root");
+    }
+
     private Path file(String name) throws IOException {
         Path file = deploy.resolve(name);
         Files.createDirectories(file.getParent());
-        return Files.writeString(file, "text");
+        Files.writeString(file, "text");
+        Folders.protect(deploy);
+        return file;
     }
 
     private String named(Path file) throws Exception {
@@ -149,6 +175,7 @@ class JarIntakeTest {
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
             jar.putNextEntry(new JarEntry("a/B.class"));
         }
+        Folders.protect(deploy);
         return file;
     }
 }

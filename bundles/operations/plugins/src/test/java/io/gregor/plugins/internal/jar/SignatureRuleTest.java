@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -101,6 +102,7 @@ class SignatureRuleTest {
         Path plugin = Files.createDirectories(folder.resolve("deploy/plugin"));
         Files.move(signed(jar(), "own.p12"), plugin.resolve("a.jar"));
         Files.move(jar(), Files.createDirectory(plugin.resolve("libs")).resolve("b.jar"));
+        Folders.protect(folder);
         JarIntake intake = new JarIntake(folder.resolve("copies"));
         intake.add(trusting().check());
 
