@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of plugins on topics, as the metadata holds them. Kafka drops unknown keys of a topic when it replays
  * them, but keeps any key of a broker. So each is stored as {@code TOPIC_ID/KEY} of a broker with a negative id, which
- * no node has and no request can name. See decision 059. Immutable.
+ * no node has and no request can name. See docs/design/plugin-api.md. Immutable.
  */
 public final class PluginTopicConfigs {
     private static final String FILTER = "filter.";
