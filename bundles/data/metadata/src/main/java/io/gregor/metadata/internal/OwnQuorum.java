@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class OwnQuorum {
     private static final String WAY_OUT = "stop the controllers that were formatted by mistake (with --standalone, or"
             + " on an empty disk), then give them their old disks or let them join the other quorum, which loses what"
-            + " was created through them; see docs/operate/cluster.md";
+            + " was created through them; see docs/operate/controllers.md";
 
     private final NodeConfig config;
     private final NodeIdentity identity;
@@ -88,7 +88,8 @@ final class OwnQuorum {
                     address(server),
                     reports.fatal(),
                     fact + ", so it was formatted anew or restored from an old copy; nothing was cut: give that"
-                            + " controller its disk back, or a copy of this node's metadata log (docs/operate/cluster.md);"
+                            + " controller its disk back, or a copy of this node's metadata log"
+                            + " (docs/operate/controllers.md);"
                             + " to follow it and lose this node's topics, users and ACLs, move "
                             + config.metadataLogDir().resolve(Topic.CLUSTER_METADATA_TOPIC_PARTITION.toString())
                             + " out of the log directory");
@@ -168,7 +169,8 @@ final class OwnQuorum {
                     reports.error(),
                     "a node of another quorum takes this node for its controller: it has cluster.id=" + clusterId
                             + " and this node has cluster.id=" + clusterId() + "; correct that node's settings, or"
-                            + " format it with this id if it is new; if this node was installed anew, stop it and give it its old disk; see docs/operate/cluster.md");
+                            + " format it with this id if it is new; if this node was installed anew, stop it and"
+                            + " give it its old disk; see docs/operate/controllers.md");
         }
         return isOwn;
     }

@@ -41,7 +41,7 @@ final class NonReconfigurableListeners {
             if (isFixed && !addresses(name, before).equals(addresses(name, after))) {
                 throw new ConfigException("listener=" + name.value() + " cannot change its address or protocol, since "
                         + QuorumConfig.QUORUM_VOTERS_CONFIG + " makes the quorum static: " + RESTART
-                        + ", or use a dynamic quorum (docs/operate/cluster.md)");
+                        + ", or use a dynamic quorum (docs/operate/controllers.md)");
             }
         }
     }

@@ -118,7 +118,7 @@ final class RememberedValues {
         Path temporary = Files.createTempFile(start.metadataLogDir(), FILE_NAME, ".tmp");
         try {
             try (OutputStream out = Files.newOutputStream(temporary)) {
-                lines.store(out, "A copy of dynamic values. Written by Gregor; see docs/operate/cluster.md.");
+                lines.store(out, "A copy of dynamic values. Written by Gregor; see docs/operate/controllers.md.");
             }
             Utils.flushFileIfExists(temporary);
             Utils.atomicMoveWithFallback(temporary, file);

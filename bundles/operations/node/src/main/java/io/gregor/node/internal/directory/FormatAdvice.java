@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 public record FormatAdvice(NodeConfig config, Settings settings) {
     public static final String LOSS_OF_METADATA =
             "as the only voter, this node then starts without the cluster's topics, users"
-                    + " and ACLs, and nodes that have them refuse it; docs/operate/cluster.md says how to keep them";
+                    + " and ACLs, and nodes that have them refuse it;"
+                    + " docs/operate/controllers.md says how to keep them";
 
     public static final String OBSERVER =
             "an observer that does not vote, until remove-controller has removed its previous"
