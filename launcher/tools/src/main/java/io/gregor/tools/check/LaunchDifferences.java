@@ -37,7 +37,7 @@ final class LaunchDifferences {
         if (kafka.properties().containsKey(JMX + "port") || environment.containsKey("JMX_PORT")) {
             findings.differs(
                     "JMX_PORT alone listens on 127.0.0.1, where Kafka listens on all interfaces",
-                    "for remote monitoring, configure the access in KAFKA_JMX_OPTS (docs/operate/run.md#monitoring)");
+                    "for remote monitoring, configure the access in KAFKA_JMX_OPTS (docs/operate/run.md#enabling-jmx)");
         }
         for (String name : List.of("KAFKA_DEBUG", "EXTRA_ARGS", "KAFKA_JMX_HOSTNAME")) {
             if (environment.containsKey(name)) {
