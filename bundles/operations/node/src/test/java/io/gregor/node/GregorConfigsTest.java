@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
-/** Holds the list of Gregor's own keys in {@code docs/reference/configuration.md} to their definition. */
+/** Holds the table of Gregor's own keys in {@code docs/reference/configuration.md} to their definition. */
 class GregorConfigsTest {
-    private static final Pattern KEY_AND_DEFAULT = Pattern.compile("`(gregor\\.[a-z.]+)`\\s+\\(([^)]+)\\)");
+    private static final Pattern KEY_AND_DEFAULT = Pattern.compile("(?m)^\\| `(gregor\\.[^`]+)` \\| ([^|]+) \\|");
 
     @Test
     void manualNamesEachKeyWithItsDefault() throws IOException {
