@@ -29,7 +29,7 @@ class DocsCodeTest {
     void eachBlockIsFoundInItsFile() throws IOException {
         List<Block> blocks = new ArrayList<>();
         try (Stream<Path> pages = Files.list(ROOT.resolve("docs/extend"))) {
-            for (Path page : pages.toList()) {
+            for (Path page : pages.filter(Files::isRegularFile).toList()) {
                 blocks.addAll(blocks(Files.readString(page)));
             }
         }

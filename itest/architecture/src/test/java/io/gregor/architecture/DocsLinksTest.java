@@ -3,6 +3,7 @@ package io.gregor.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.architecture.Page.Piece;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every link within the project leads somewhere: those of the pages, and the pages that messages and comments name. */
@@ -23,17 +25,19 @@ class DocsLinksTest {
 
     @Test
     void linksOfPagesResolve() {
-        List<String> pages = Project.filesEndingIn(".md");
-        for (String file : pages) {
-            for (Piece link : Page.read(file).links()) {
-                if (!EXTERNAL.matcher(link.text()).matches()) {
-                    follow(file, link, Project.ROOT.resolve(file));
-                }
-            }
-        }
+        assertLinksResolve(Project.ROOT, Project.filesEndingIn(".md"));
+    }
 
-        assertThat(pages).contains("README.md");
-        findings.assertNone("these links lead nowhere");
+    /** The distribution has the manual, but not the sources. */
+    @Test
+    void linksInTheDistributionResolve() throws IOException {
+        try (Stream<Path> files = Files.walk(Project.DISTRIBUTION)) {
+            assertLinksResolve(
+                    Project.DISTRIBUTION,
+                    files.map(file -> Project.DISTRIBUTION.relativize(file).toString())
+                            .filter(file -> file.matches("(docs/.*|[^/]*)\\.md"))
+                            .toList());
+        }
     }
 
     @Test
@@ -41,7 +45,7 @@ class DocsLinksTest {
         int named = 0;
         for (String file : Project.files()) {
             for (Piece path : Page.find(PATH, file.endsWith(".md") ? "" : Project.read(file))) {
-                follow(file, path, Project.ROOT.resolve("README.md"));
+                follow(Project.ROOT, file, path, "README.md");
                 named++;
             }
         }
@@ -51,22 +55,37 @@ class DocsLinksTest {
     }
 
     @Test
-    void indexNamesEachDecision() {
-        String index = Project.read("docs/decisions/README.md");
+    void anIndexLeadsToEachPage() {
+        List<Path> listed = Stream.of("docs/README.md", "docs/design/README.md")
+                .flatMap(index -> Page.read(index).links().stream()
+                        .map(link -> Path.of(index).resolveSibling(link.text()).normalize()))
+                .toList();
 
         assertThat(Project.filesEndingIn(".md"))
-                .filteredOn(file -> file.matches("docs/decisions/\\d.*"))
-                .isNotEmpty()
-                .filteredOn(file -> !index.contains("(" + Path.of(file).getFileName() + ")"))
-                .as("decisions that are missing in docs/decisions/README.md")
-                .isEmpty();
+                .filteredOn(file -> file.startsWith("docs/") && !listed.contains(Path.of(file)))
+                .as("pages that neither docs/README.md nor docs/design/README.md lists")
+                .isSubsetOf("docs/README.md");
     }
 
-    /** @param from the page that the link is relative to */
-    private void follow(String file, Piece link, Path from) {
+    private void assertLinksResolve(Path root, List<String> pages) {
+        for (String file : pages) {
+            for (Piece link : Page.read(root.resolve(file).toString()).links()) {
+                if (!EXTERNAL.matcher(link.text()).matches()) {
+                    follow(root, file, link, file);
+                }
+            }
+        }
+
+        assertThat(pages).contains("README.md", "docs/start.md");
+        findings.assertNone("these links lead nowhere in " + root);
+    }
+
+    /** @param page the page that the link is relative to */
+    private void follow(Path root, String file, Piece link, String page) {
         String[] parts = link.text().split("#", 2);
+        Path from = root.resolve(page);
         Path target = parts[0].isEmpty() ? from : from.resolveSibling(parts[0]).normalize();
-        if (!target.startsWith(Project.ROOT) || !Files.exists(target)) {
+        if (!target.startsWith(root) || !Files.exists(target)) {
             findings.add(file, link.line(), "no file " + link.text());
         } else if (parts.length == 2 && !anchors(target).contains(parts[1])) {
             findings.add(file, link.line(), "no heading " + link.text() + "; it has " + new TreeSet<>(anchors(target)));

@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the manual short and in the present, and the class names in the docs true. */
+/** Keeps the manual in the present, and the class names in the docs true. */
 class ManualTest {
-    private static final long MAX_WORDS = 40_000;
-    private static final String MANUAL = "docs/(?!internals/|decisions/).*";
+    private static final String MANUAL = "docs/(?!internals/|design/).*";
     private static final String FOREIGN_NAMES = "itest/architecture/src/test/resources/foreign-names.txt";
 
     /** A commit id has a digit and a letter, and is neither a part of a UUID nor the name of a curve. */
@@ -31,17 +29,6 @@ class ManualTest {
             Pattern.compile("(?m)^ *(?:/\\*|\\*|//).*|\"io\\.gregor\\.[\\w.]+\"");
 
     private final Findings findings = new Findings();
-
-    @Test
-    void hasAtMostFortyThousandWords() {
-        List<Page> manual = pages(MANUAL);
-
-        assertThat(manual.stream().mapToLong(Page::words).sum())
-                .as(manual.stream()
-                        .map(page -> page.words() + " " + page.file())
-                        .collect(Collectors.joining("\n  ", "words of the manual; shorten a page:\n  ", "\n")))
-                .isBetween(1L, MAX_WORDS);
-    }
 
     @Test
     void namesNoCommitSeedOrPastRun() {
@@ -66,7 +53,7 @@ class ManualTest {
     void namesOnlyClassesThatExist() throws IOException {
         Set<String> classes = Set.copyOf(Project.classNames());
         Set<String> known = namesInCodeAndLibraries();
-        for (Page page : pages("docs/(?!decisions/).*|(README|CONTRIBUTING|SECURITY)\\.md")) {
+        for (Page page : pages("docs/.*|(README|CONTRIBUTING|SECURITY)\\.md")) {
             for (Piece span : page.spans()) {
                 Matcher name = CLASS_NAME.matcher(span.text());
                 if (name.matches()

@@ -52,11 +52,6 @@ record Page(String file, String text) {
         return anchors;
     }
 
-    /** Counts as {@code wc -w} does. */
-    long words() {
-        return Pattern.compile("\\S+").matcher(text).results().count();
-    }
-
     /** The text with empty lines in place of its blocks of code. */
     String prose() {
         StringBuilder prose = new StringBuilder();

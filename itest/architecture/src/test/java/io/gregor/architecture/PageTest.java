@@ -42,9 +42,4 @@ class PageTest {
         assertThat(page.anchors())
                 .containsOnly("what-alter_configs-and-an-operators-logbackxml-allow", "twice", "twice-1");
     }
-
-    @Test
-    void countsTheBarsOfATableAsWords() {
-        assertThat(new Page("page.md", "| a b |\n|---|\n").words()).isEqualTo(5);
-    }
 }
