@@ -34,7 +34,7 @@ public final class ConsoleCommands {
     }
 
     /** The token is in the fragment, which a browser sends to nobody. */
-    @Descriptor("the address of the console in the browser, with a token that works once, for two minutes")
+    @Descriptor("prints the web console's address, with a login token that works once, within two minutes")
     public String open() {
         URI address = listeners.addresses().stream()
                 .min(Comparator.comparing(one -> !LOOPBACK.contains(host(one))))

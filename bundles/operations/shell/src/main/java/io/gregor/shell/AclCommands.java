@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.shared.security.AclHosts;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.AclCheck;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
@@ -32,8 +33,9 @@ public final class AclCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Authorization> authorizations = List.of();
 
-    @Command(name = "acl:list", example = "acl:list resource~TOPIC")
-    @Descriptor("the ACLs that this node applies")
+    @Command(name = "acl:list", example = "acl:list resource~TOPIC", details = "See docs/operate/authorization.md.")
+    @Descriptor("lists the ACLs in effect on this node")
+    @JsonNames("resource pattern name principal host operation permission")
     public Table list(List<String> words) {
         List<String> filters = new ArrayList<>();
         List<AclBinding> acls = new ArrayList<>();
@@ -67,6 +69,7 @@ public final class AclCommands implements CommandSet {
         "RESOURCE: topic:NAME, group:NAME, transactional_id:NAME, delegation_token:NAME, user:NAME or cluster",
         "[--host ADDRESS]: the client's address, default 127.0.0.1"
     })
+    @JsonNames("allowed message")
     public Details test(CommandSession session, ParsedArguments words) {
         Authorizer authorizer = authorizer();
         AclCheck check = AclCheck.of(

@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.security.CertificateRow;
 import io.gregor.internal.security.Certificates;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
@@ -26,8 +27,15 @@ public final class CertificateCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Certificates> all = List.of();
 
-    @Command(name = "certificate:list", example = "certificate:list store=key")
-    @Descriptor("the listeners' certificates with expiry, source, and any problem with reloading them")
+    @Command(
+            name = "certificate:list",
+            example = "certificate:list store=key",
+            details =
+                    """
+                    The alias `key[1]` means the second certificate in the chain of the entry `key`. If a store has
+                    changed but the node does not use the new version, `problem` gives the reason.""")
+    @Descriptor("lists the certificates that the listeners use for new TLS connections, and when they expire")
+    @JsonNames("listener store alias subject issuer serial untilMs leftMs source readMs problem")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "LISTENER",
@@ -64,7 +72,13 @@ public final class CertificateCommands implements CommandSet {
                 Cell.orNone(row.problem()));
     }
 
-    @Command(name = "certificate:reload", example = "certificate:reload EXTERNAL")
+    @Command(
+            name = "certificate:reload",
+            example = "certificate:reload EXTERNAL",
+            details =
+                    """
+                    The node reads the stores even if their files have not changed. See
+                    docs/operate/tls.md#renewing-certificates.""")
     @Descriptor("reloads a listener's key store and trust store; keeps the previous ones if that fails")
     @Arguments("LISTENER: its name in certificate:list")
     public Details reload(CommandSession session, ParsedArguments words) {

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.cluster.ClusterView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
@@ -40,9 +41,18 @@ public final class ChangeCommands implements CommandSet {
         this.changes = changes;
     }
 
-    @Command(name = "change:list", example = "change:list source=admin")
-    @Descriptor("changes of settings and plugins on all nodes, newest first: who, when, source, result")
+    @Command(
+            name = "change:list",
+            example = "change:list source=admin",
+            details =
+                    """
+                    The order follows the nodes' own clocks. The id `7@2` means change 7 of node 2; to undo it, run
+                    `change:undo 7` on node 2. `alsoOn` names the other nodes that applied the same cluster default
+                    within a minute. `node` is null in a cluster of one node, and with `--local`. The values of plugins'
+                    keys are hidden. See docs/reference/changes.md#the-journal and docs/reference/shell.md#all-nodes.""")
+    @Descriptor("lists the changes of settings and plugins on all nodes, newest first")
     @Arguments({Table.FILTERS, "[--local]: only the journal of this node"})
+    @JsonNames("change id node alsoOn timeMs who source scope keys result ofSettings changes")
     public Table list(ParsedArguments words) {
         ClusterView view = cluster;
         return view == null || view.isAlone() || words.has("--local")
@@ -50,9 +60,10 @@ public final class ChangeCommands implements CommandSet {
                 : new ClusterJournalText(view.journals().join()).list(words.from(0));
     }
 
-    @Command(name = "change:show", example = "change:show 7")
-    @Descriptor("one change, with the stored values, or the plugin's versions, before and after")
+    @Command(name = "change:show", example = "change:show 7", details = "A `-` means that no value was stored.")
+    @Descriptor("shows the stored values, or the plugin's versions, before and after one change")
     @Arguments("CHANGE: its number in change:list; 7@2 is change 7 of node 2")
+    @JsonNames("change node timeMs who source scope result ofSettings changes{key before after}")
     public Details show(CommandSession session, ParsedArguments words) {
         Matcher ofNode = OF_NODE.matcher(words.word(0));
         if (ofNode.matches()) {
@@ -63,12 +74,16 @@ public final class ChangeCommands implements CommandSet {
         return new JournalText(changes.journal()).details(words.positive(0));
     }
 
-    @Command(name = "change:undo", example = "change:undo 7 --dry-run")
+    @Command(
+            name = "change:undo",
+            example = "change:undo 7 --dry-run",
+            details = "Run it on the node that made the change. See docs/reference/shell.md#undoing-a-change.")
     @Descriptor("undoes a change: restores the previous stored values of its keys")
     @Arguments({
         "[CHANGE]: its number in change:list; default: the last change of settings that is in effect",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames("change dryRun changes{key before after} message")
     public Details undo(CommandSession session, ParsedArguments words) {
         Matcher ofNode = OF_NODE.matcher(words.find(0).orElse(""));
         if (ofNode.matches()) {

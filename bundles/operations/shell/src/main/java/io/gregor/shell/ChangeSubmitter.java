@@ -49,8 +49,11 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = ChangeSubmitter.class)
 public final class ChangeSubmitter {
     /** The option's help, up to its example. */
-    static final String STEPWISE = "[--stepwise]: takes a thread count beyond half or double, in steps that one"
-            + " change:undo takes back; for example ";
+    static final String STEPWISE = "[--stepwise]: lets a thread count go below half or above double,"
+            + " in steps that a single change:undo rolls back; for example ";
+
+    /** The JSON names of a change of settings. */
+    static final String JSON = "change dryRun changes{key before after difference stored} message";
 
     private static final Duration PROGRESS = Duration.ofMillis(500);
 

@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.shared.secrets.SecretKeys;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
@@ -37,14 +38,21 @@ public final class ConfigCommands implements CommandSet {
         this.changes = changes;
     }
 
-    @Command(name = "config:set", example = "config:set max.connections.per.ip=50")
-    @Descriptor("sets dynamic values, all of them or none")
+    @Command(
+            name = "config:set",
+            example = "config:set max.connections.per.ip=50",
+            details =
+                    """
+                    To make the node read a listener's key store or a config provider's reference again, set the key to
+                    the value that it already has. See docs/reference/shell.md#commands-that-change-settings.""")
+    @Descriptor("changes settings of the running node; if one value is refused, none is applied")
     @Arguments({
         "KEY=VALUE...: a setting; put it in single quotes if it has spaces or one of ; | & < > $ # [ { \\",
         "[--cluster]: changes the cluster default instead of this node's value",
         ChangeSubmitter.STEPWISE + "config:set num.replica.fetchers=8 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details set(CommandSession session, ParsedArguments words) {
         ConfigEdit edit = new ConfigEdit(changes.current(), scope(words));
         words.pairs(words.from(0)).forEach(edit::set);
@@ -59,6 +67,7 @@ public final class ConfigCommands implements CommandSet {
         ChangeSubmitter.STEPWISE + "config:unset num.io.threads --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details unset(CommandSession session, ParsedArguments words) {
         Scope scope = scope(words);
         CurrentSettings current = changes.current();
@@ -74,11 +83,20 @@ public final class ConfigCommands implements CommandSet {
         return changes.apply(session, edit, words);
     }
 
-    @Command(name = "config:show", example = "config:show num.")
-    @Descriptor("keys that are set: the value in effect, where it comes from, what is not applied and why")
+    @Command(
+            name = "config:show",
+            example = "config:show num.",
+            details =
+                    """
+                    The JSON names for `KEY` apply only to a full key. For the values that are hidden, see
+                    docs/reference/configuration.md#secrets.""")
+    @Descriptor("shows the settings in effect, where each comes from, and why a stored value is not applied")
     @Arguments({
-        "[KEY]: one key with its value in each layer, or a substring of key names, including unset keys",
-        "[--reveal]: shows the values of all plugins' keys, but no password of Kafka's: config:show rsm.config. --reveal"
+        "[KEY]: a full key shows its value from each source; part of a key lists all matching keys, with defaults",
+        "[--reveal]: also shows the values of plugins' keys, as in config:show rsm.config. --reveal;"
+                + " Kafka's passwords stay hidden"
+    })
+    @JsonNames({"settings{key value from notApplied}", "KEY: key value from thisNode allNodes atStart notApplied about"
     })
     public Output show(CommandSession session, ParsedArguments words) {
         boolean isOwnUser = Caller.of(session).isOwnUser();
@@ -93,8 +111,11 @@ public final class ConfigCommands implements CommandSet {
         return words.find(0).map(text::some).orElseGet(text::all);
     }
 
-    @Command(name = "config:rollout", example = "config:rollout num.io.threads=12")
-    @Descriptor("sets cluster defaults on one node after the other; all go back if one does worse")
+    @Command(
+            name = "config:rollout",
+            example = "config:rollout num.io.threads=12",
+            details = "See docs/operate/rollout.md.")
+    @Descriptor("sets cluster defaults on one node at a time, and rolls all back if errors or latency rise")
     @Arguments({
         "KEY=VALUE...: a setting, as for config:set",
         RolloutCommands.FOR,

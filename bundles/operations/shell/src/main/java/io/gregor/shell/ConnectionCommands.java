@@ -5,6 +5,7 @@ import io.gregor.internal.quota.QuotaView.ThrottledRow;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
@@ -38,8 +39,18 @@ public final class ConnectionCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, QuotaView>> quotas = List.of();
 
-    @Command(name = "connection:list", example = "connection:list client~kcat state=muted")
-    @Descriptor("connections with client, mute state, last API, bytes; those that fit all filters")
+    @Command(
+            name = "connection:list",
+            example = "connection:list client~kcat state=muted",
+            details =
+                    """
+                    A connection's id consists of its local address, its remote address, the processor that first served
+                    it, and a sequence number. The state is `not muted` or `muted`; the node reads no requests from a
+                    muted connection. `and throttled` and `and response pending` can follow the state. `throttledBy` is
+                    the key of the quota that throttles the connection.""")
+    @Descriptor("lists this node's connections with their client, state, last API and bytes")
+    @JsonNames("role listener processor connection client clientId clientSoftware clientVersion principal"
+            + " state lastApi bytesIn bytesOut ageMs idleMs throttledMs throttledBy")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
@@ -103,7 +114,10 @@ public final class ConnectionCommands implements CommandSet {
                 : row.muteState() + " for " + DurationText.text(row.throttledMs());
     }
 
-    @Command(name = "connection:kill", example = "connection:kill 127.0.0.1:9092-127.0.0.1:60690-0-18")
+    @Command(
+            name = "connection:kill",
+            example = "connection:kill 127.0.0.1:9092-127.0.0.1:60690-0-18",
+            details = "The journal does not record this.")
     @Descriptor("closes a connection at once; its request in flight gets no response")
     @Arguments({"CONNECTION: its id in connection:list", "[--dry-run]: only checks that it exists"})
     public Details kill(CommandSession session, ParsedArguments words) {

@@ -9,6 +9,7 @@ import io.gregor.internal.rollout.StopCheck;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.drain.NodeDrain;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
@@ -68,10 +69,14 @@ public final class DrainCommands implements CommandSet {
         this.readiness = readiness;
     }
 
-    @Command(name = "node:drain", example = "node:drain --dry-run")
-    @Descriptor("moves leaders and clients away; the broker serves nobody until the node is restarted")
+    @Command(
+            name = "node:drain",
+            example = "node:drain --dry-run",
+            details = "The process keeps running. See docs/operate/run.md#draining-a-node.")
+    @Descriptor("moves leaders and clients off this broker, which then serves no clients until you restart it")
     @Arguments({
-        "[--delay SECONDS]: how long the node serves on after it is no longer ready, for load balancers; default 0",
+        "[--delay SECONDS]: how long the node keeps serving after it reports not ready, so that load"
+                + " balancers can react; default 0",
         "[--dry-run]: only counts the partitions that the drain would affect"
     })
     public Details drain(CommandSession session, ParsedArguments words) {
@@ -98,8 +103,16 @@ public final class DrainCommands implements CommandSet {
         return Details.message("drained");
     }
 
-    @Command(name = "node:spare", example = "node:spare")
-    @Descriptor("fails unless the cluster can spare this node now, without losing min ISR or the quorum")
+    @Command(
+            name = "node:spare",
+            example = "node:spare",
+            details =
+                    """
+                    The command fails if you should wait. If stopping the node causes harm that waiting cannot prevent,
+                    such as taking a partition's only replica offline, it succeeds and names that harm in `losses`. See
+                    docs/operate/run.md#draining-a-node.""")
+    @Descriptor("checks whether this node can stop now without breaking min ISR or the controller quorum")
+    @JsonNames("message losses")
     public Details spare() {
         StopCheck.Cost cost =
                 LateServices.require(check, "the quorum cannot be asked yet").cost();

@@ -3,6 +3,7 @@ package io.gregor.shell;
 import io.gregor.api.FiltersApis;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
@@ -31,8 +32,16 @@ public final class FilterCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
-    @Command(name = "filter:list", example = "filter:list state=out")
-    @Descriptor("filters in request order, with their scope, state, calls and faults")
+    @Command(
+            name = "filter:list",
+            example = "filter:list state=out",
+            details =
+                    """
+                    The averages cover the time since the filter was registered. If `listeners` or `principals` is
+                    empty, the filter applies to all of them. For the states, see docs/extend/filters.md#limits.""")
+    @Descriptor("lists the filters in the order in which they are called, with their state, calls and faults")
+    @JsonNames("role filter bundle apis listeners principals ranking fails state calls faults meanUs"
+            + " bytesPerCall reason")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",

@@ -67,7 +67,7 @@ public final class GogoCommands implements CommandSet {
     }
 
     @Command(name = "gogo:bundles", example = "each (bundles) { $it symbolicName }")
-    @Descriptor("all bundles, as a list for each")
+    @Descriptor("returns all bundles as a list, which the command each can loop over")
     public List<Bundle> bundles() {
         return List.of(context.getBundles());
     }

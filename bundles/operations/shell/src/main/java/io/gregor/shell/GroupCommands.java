@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.internal.change.Journal;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
@@ -45,8 +46,12 @@ public final class GroupCommands implements CommandSet {
         this.cluster = cluster;
     }
 
-    @Command(name = "group:list", example = "group:list --sort -lag --top 5")
-    @Descriptor("groups of the cluster: type, state, members, coordinator, total lag, topics")
+    @Command(
+            name = "group:list",
+            example = "group:list --sort -lag --top 5",
+            details = "No lag is shown for share groups.")
+    @Descriptor("lists the cluster's groups with their state, members, coordinator and total lag")
+    @JsonNames("group type protocol state members coordinator lag topics")
     public Table list(CommandSession session, List<String> filters) {
         return Groups.listTable()
                 .filledBy(
@@ -54,8 +59,16 @@ public final class GroupCommands implements CommandSet {
                         table -> cluster.with(calls -> groups(calls, session).list(table)));
     }
 
-    @Command(name = "group:lag", example = "group:lag group=billing")
-    @Descriptor("the partitions of each group: committed offset, end offset, lag, and the client that reads it")
+    @Command(
+            name = "group:lag",
+            example = "group:lag group=billing",
+            details =
+                    """
+                    The lag is the high watermark minus the committed offset, so it is missing until the group first
+                    commits. For classic and consumer groups, a row also names the member that the partition is assigned
+                    to.""")
+    @Descriptor("lists the committed offset, end offset and lag of every group on each of its partitions")
+    @JsonNames("group topic partition committedOffset endOffset lag clientId host")
     public Table lag(CommandSession session, List<String> filters) {
         return Groups.lagTable()
                 .filledBy(
@@ -64,22 +77,27 @@ public final class GroupCommands implements CommandSet {
     }
 
     @Command(name = "group:offsets", example = "group:offsets billing")
-    @Descriptor("as group:lag, but asks only for one group")
+    @Descriptor("lists the same as group:lag, for one group")
     @Arguments("GROUP: its id in group:list")
+    @JsonNames("group topic partition committedOffset endOffset lag clientId host")
     public Table offsets(CommandSession session, ParsedArguments words) {
         Caller.of(session).require(AclOperation.DESCRIBE, ResourceType.GROUP, words.word(0));
         return cluster.with(calls -> new Groups(calls, words.word(0)::equals).lag(Groups.lagTable()));
     }
 
     @Command(name = "group:members", example = "group:members billing")
-    @Descriptor("the members of a consumer group, with their partitions")
+    @Descriptor("lists the members of a consumer group, with their partitions")
     @Arguments("GROUP: its id in group:list")
+    @JsonNames("clientId host instance partitions member")
     public Table members(CommandSession session, ParsedArguments words) {
         return group(session, words).members();
     }
 
-    @Command(name = "group:reset", example = "group:reset billing earliest --topic orders --dry-run")
-    @Descriptor("moves the offsets of a consumer group without members; the journal keeps the previous ones")
+    @Command(
+            name = "group:reset",
+            example = "group:reset billing earliest --topic orders --dry-run",
+            details = "The journal records the previous offsets.")
+    @Descriptor("resets the offsets of a consumer group that has no members")
     @Arguments({
         "GROUP: its id in group:list",
         "TO: earliest, latest, an offset, or a time such as 2026-05-01T12:00Z",
@@ -87,6 +105,7 @@ public final class GroupCommands implements CommandSet {
         "[--partition N]: only this partition",
         "[--dry-run]: shows the new offsets without committing them"
     })
+    @JsonNames("change dryRun changes{key before after lag} message")
     public Details reset(CommandSession session, ParsedArguments words) {
         GroupAdmin group = group(session, words);
         Journal present = LateServices.require(journal, "the journal is not open yet");

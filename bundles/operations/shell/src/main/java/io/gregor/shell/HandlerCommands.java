@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.TrialRow;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
@@ -22,8 +23,15 @@ public final class HandlerCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
-    @Command(name = "handler:list", example = "handler:list api~Topics")
-    @Descriptor("API keys: versions, handler, its bundle, handlers behind it and on trial, filters, requests")
+    @Command(
+            name = "handler:list",
+            example = "handler:list api~Topics",
+            details =
+                    """
+                    `behind` is the number of other handlers that could take the API over. `requests` counts the
+                    requests completed since the node started, and `waiting` those that are waiting for a handler.""")
+    @Descriptor("lists Kafka's APIs with the handler, bundle and filters that serve each")
+    @JsonNames("role key api versions handler bundle behind trial filters requests waiting")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",

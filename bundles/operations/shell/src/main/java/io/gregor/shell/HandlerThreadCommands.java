@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ConfigEdit;
@@ -27,10 +28,11 @@ public final class HandlerThreadCommands implements CommandSet {
     @Command(name = "handlers:threads", example = "handlers:threads 16")
     @Descriptor("sets the number of handler threads of each role; requests in flight finish")
     @Arguments({
-        "N: from half the current number (rounded down) to double, or any with --stepwise",
+        "N: the new number of threads, from half the current number (rounded down) to double; --stepwise goes further",
         ChangeSubmitter.STEPWISE + "handlers:threads 64 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details threads(CommandSession session, ParsedArguments words) {
         ConfigEdit edit = new ConfigEdit(changes.current(), Scope.NODE)
                 .want(ServerConfigs.NUM_IO_THREADS_CONFIG, String.valueOf(words.positive(0)));

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Address;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
@@ -35,8 +36,12 @@ public final class ListenerCommands implements CommandSet {
         this.changes = changes;
     }
 
-    @Command(name = "listener:list", example = "listener:list")
-    @Descriptor("listeners with address, state, number of processors and connections")
+    @Command(
+            name = "listener:list",
+            example = "listener:list",
+            details = "For the states, see docs/reference/changes.md#listeners.")
+    @Descriptor("lists the listeners with their address, state, network threads and connections")
+    @JsonNames("role listener protocol address host port state processors connections")
     public Table list() {
         Table table = new Table("ROLE", "LISTENER", "PROTOCOL", "ADDRESS", "STATE", "PROCESSORS", "CONNECTIONS");
         ByRole.sorted(transports)
@@ -55,17 +60,20 @@ public final class ListenerCommands implements CommandSet {
 
     @Command(
             name = "listener:add",
-            example = "listener:add EXTERNAL 0.0.0.0:9094 --protocol PLAINTEXT --advertised broker1.example.com:9094")
+            example = "listener:add EXTERNAL 0.0.0.0:9094 --protocol PLAINTEXT --advertised broker1.example.com:9094",
+            details = "See docs/reference/shell.md#adding-a-listener.")
     @Descriptor("adds a listener: binds it, advertises it, and accepts connections")
     @Arguments({
         "NAME: the listener's name, as in the key prefix listener.name.NAME.",
-        "HOST:PORT: where it is bound; an empty HOST is every address of the machine, PORT 0 a free one",
-        "[--protocol P]: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, if listener.security.protocol.map has none for it",
+        "HOST:PORT: the address to bind; an empty HOST means all interfaces, and PORT 0 picks a free port",
+        "[--protocol P]: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL; required unless"
+                + " listener.security.protocol.map has the name",
         "[--advertised HOST:PORT]: the address for clients, if it differs from the bound one",
         "[--set KEY=VALUE]...: a setting of this listener, such as max.connections=1000",
         "[--controller]: adds a controller listener and appends its name to controller.listener.names",
         "[--dry-run]: validates the change and tests the port without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details add(CommandSession session, ParsedArguments words) {
         ListenerEdit listener = new ListenerEdit(changes.current(), words.word(0));
         Optional<String> protocol = words.value("--protocol");
@@ -77,25 +85,34 @@ public final class ListenerCommands implements CommandSet {
         return changes.apply(session, edit, words.has("--dry-run"));
     }
 
-    @Command(name = "listener:remove", example = "listener:remove EXTERNAL")
-    @Descriptor("removes a listener after responding to its requests in flight, and prints the counts")
+    @Command(
+            name = "listener:remove",
+            example = "listener:remove EXTERNAL",
+            details = "The command waits until the listener has drained. See docs/reference/changes.md#draining.")
+    @Descriptor("removes a listener, after answering its requests in flight")
     @Arguments({
         "NAME: the listener; its own dynamic settings are deleted too",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details remove(CommandSession session, ParsedArguments words) {
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
         return changes.apply(session, edit.remove(), words.has("--dry-run"));
     }
 
-    @Command(name = "listener:set", example = "listener:set EXTERNAL max.connections=1000")
+    @Command(
+            name = "listener:set",
+            example = "listener:set EXTERNAL max.connections=1000",
+            details = "For the keys that it takes, see docs/reference/shell.md#changing-a-listener.")
     @Descriptor("changes a listener's bound address, advertised address or own settings")
     @Arguments({
         "NAME: the listener",
-        "KEY=VALUE...: port=N, host=HOST, address=HOST:PORT, advertised=HOST:PORT, protocol=P, or its own setting",
+        "KEY=VALUE...: port=N, host=HOST, address=HOST:PORT, advertised=HOST:PORT, protocol=P, or a"
+                + " setting of the listener",
         ChangeSubmitter.STEPWISE + "listener:set EXTERNAL num.network.threads=16 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details set(CommandSession session, ParsedArguments words) {
         ListenerEdit edit = new ListenerEdit(changes.current(), words.word(0));
         return changes.apply(session, edit.change(words.pairs(words.from(1))), words);

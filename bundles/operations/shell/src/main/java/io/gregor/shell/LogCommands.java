@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.node.LogLevels;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
@@ -27,13 +28,18 @@ public final class LogCommands implements CommandSet {
     volatile @Nullable LogLevels levels;
 
     /** Shows or changes levels. */
-    @Command(name = "log:level", example = "log:level kafka.request.logger DEBUG")
+    @Command(
+            name = "log:level",
+            example = "log:level kafka.request.logger DEBUG",
+            details = "With `LEVEL`, the JSON has only `message`. See docs/operate/change-settings.md#log-levels.")
     @Descriptor("shows log levels, or sets the level of one logger until the process ends")
     @Arguments({
         "[LOGGER]: its name; without LEVEL, a substring of the names to show",
-        "[LEVEL]: TRACE, DEBUG, INFO, WARN, ERROR or FATAL, or unset for its parent's",
+        "[LEVEL]: TRACE, DEBUG, INFO, WARN, ERROR or FATAL; the word unset makes the logger inherit"
+                + " its parent's level",
         "[--dry-run]: shows what would change, changes nothing"
     })
+    @JsonNames("logger level")
     public Output level(CommandSession session, ParsedArguments words) {
         LogLevels present = levels;
         if (present == null) {

@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.LogDirectories;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
 import java.io.File;
@@ -21,8 +22,15 @@ public final class LogDirCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LogDirectories directories;
 
-    @Command(name = "log-dir:list", example = "log-dir:list state=failed")
-    @Descriptor("log directories of the broker: id, state, partitions, bytes, and how many partitions move into them")
+    @Command(
+            name = "log-dir:list",
+            example = "log-dir:list state=failed",
+            details =
+                    """
+                    `bytes` includes the partitions that are being moved into the directory. A directory that had
+                    already failed when the node started has no id. See docs/operate/disks.md.""")
+    @Descriptor("lists this broker's log directories with their state, partitions and size")
+    @JsonNames("path id state partitions bytes movingIn usableBytes totalBytes")
     public Table list(List<String> filters) {
         LogDirectories present = directories;
         if (present == null) {

@@ -31,8 +31,14 @@ public final class LossCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LostRecords lost;
 
-    @Command(name = "replica:accept", example = "replica:accept orders-0")
-    @Descriptor("lets a replica of this broker lead although it has lost records; without --with-loss, only explains")
+    @Command(
+            name = "replica:accept",
+            example = "replica:accept orders-0",
+            details =
+                    """
+                    Without `--with-loss`, the command only explains the consequences. See
+                    docs/operate/recover.md#bringing-an-offline-partition-back.""")
+    @Descriptor("lets a replica on this broker become leader although it has lost records")
     @Arguments({
         "[PARTITION...]: the topic, a hyphen and the number of the partition",
         "[--all]: every offline partition whose replica on this broker has lost records",

@@ -7,6 +7,7 @@ import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.cluster.NodeText;
@@ -70,7 +71,9 @@ public final class NodeCommands implements CommandSet {
     }
 
     @Command(name = "node:show", example = "node:show")
-    @Descriptor("this node: ids, roles, quorum leader, directories, process")
+    @Descriptor("shows this node's ids, roles, quorum leader, directories and process")
+    @JsonNames("nodeId clusterId roles readyRoles quorumLeader quorumEpoch missingVote home logDirs"
+            + " metadataLogDir upMs pid javaVersion version")
     public Details show() {
         RuntimeMXBean process = ManagementFactory.getRuntimeMXBean();
         RaftManager<?> manager = raft;
@@ -100,8 +103,16 @@ public final class NodeCommands implements CommandSet {
                 .add("version", "version", Updates.version(updates, version));
     }
 
-    @Command(name = "node:list", example = "node:list roles~broker")
-    @Descriptor("the nodes of the cluster: roles, software, version, state")
+    @Command(
+            name = "node:list",
+            example = "node:list roles~broker",
+            details =
+                    """
+                    The software is `Gregor`, or `other` for an Apache Kafka node. The state is `running`, `fenced` or
+                    `unreachable`, or `unknown` for a standby controller that this node cannot query. See
+                    docs/reference/shell.md#all-nodes.""")
+    @Descriptor("lists the nodes of the cluster with their roles, software, version and state")
+    @JsonNames("node roles software version state upMs note local activeController")
     public Table list(List<String> filters) {
         RaftManager<?> manager = raft;
         OptionalInt active = manager == null

@@ -8,6 +8,7 @@ import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
@@ -67,9 +68,20 @@ public final class PluginCommands implements CommandSet {
         this.rollouts = rollouts;
     }
 
-    @Command(name = "plugin:list", example = "plugin:list state=broken")
-    @Descriptor("plugins with version, state, requests, errors, time, memory; the reason if one is unusable")
-    @Arguments({Table.FILTERS, "[--available]: the plugins that come with Gregor instead, and what each does"})
+    @Command(
+            name = "plugin:list",
+            example = "plugin:list state=broken",
+            details =
+                    """
+                    `requests` and `errors` count the requests of a plugin's handlers, and `filtered` and `faults` the
+                    calls of its filters. `busyMs` and `allocatedBytes` are the time and memory that it has spent on
+                    requests. For the states, see docs/operate/plugins.md#states.""")
+    @Descriptor("lists this node's plugins with their version, state and cost, and why any is unusable")
+    @Arguments({Table.FILTERS, "[--available]: lists the plugins that come with Gregor instead, and what each does"})
+    @JsonNames({
+        "name version state requests errors filtered faults busyMs allocatedBytes sinceMs file reason trial",
+        "--available: name state about"
+    })
     public Table list(ParsedArguments words) {
         if (!words.has("--available")) {
             return text().list(words.from(0));
@@ -79,9 +91,12 @@ public final class PluginCommands implements CommandSet {
         return table.matching(words.from(0));
     }
 
-    @Command(name = "plugin:enable", example = "plugin:enable contracts --cluster")
-    @Descriptor("switches on a plugin that comes with Gregor, or brings it to the version of the running release")
-    @Arguments({SHIPPED, ON_ALL, RolloutCommands.SKIP, "[--dry-run]: changes nothing"})
+    @Command(
+            name = "plugin:enable",
+            example = "plugin:enable contracts --cluster",
+            details = "See docs/operate/plugins.md#in-the-box.")
+    @Descriptor("enables a plugin that comes with Gregor, or updates it to the version of the running release")
+    @Arguments({SHIPPED, ON_ALL, RolloutCommands.SKIP, "[--dry-run]: checks the change without applying it"})
     public Details enable(CommandSession session, ParsedArguments words) {
         ShippedPlugin plugin = shipped(words);
         if (words.has("--cluster")) {
@@ -97,14 +112,17 @@ public final class PluginCommands implements CommandSet {
         return Details.message("plugin=" + plugin.name() + " is enabled on this node; help lists its commands");
     }
 
-    @Command(name = "plugin:disable", example = "plugin:disable contracts --cluster")
-    @Descriptor("switches off a plugin that comes with Gregor; its rules stay stored")
+    @Command(
+            name = "plugin:disable",
+            example = "plugin:disable contracts --cluster",
+            details = "The node refuses this while a topic needs the plugin.")
+    @Descriptor("disables a plugin that comes with Gregor; its rules stay stored")
     @Arguments({
         SHIPPED,
         ON_ALL,
         RolloutCommands.SKIP,
-        "[--force]: even if topics need it, which are then not served",
-        "[--dry-run]: changes nothing"
+        "[--force]: disables it even if topics need it; the broker then stops serving those topics",
+        "[--dry-run]: checks the change without applying it"
     })
     public Details disable(CommandSession session, ParsedArguments words) {
         ShippedPlugin plugin = shipped(words);
@@ -168,19 +186,36 @@ public final class PluginCommands implements CommandSet {
                                 + all.stream().map(ShippedPlugin::name).toList() + "; plugin:try takes other jars"));
     }
 
-    @Command(name = "plugin:show", example = "plugin:show com.example.masking")
-    @Descriptor("a plugin: its services, its metrics by role, and the state of its trial")
+    @Command(
+            name = "plugin:show",
+            example = "plugin:show com.example.masking",
+            details =
+                    """
+                    In a trial, `expectedErrorPercent` and `expectedMeanMs` are what the previous version would have
+                    reached with the same requests. A trial started with `--for` has `keptAfterSeconds` in place of
+                    `end`. Once one of the plugin's filters has been called, the trial also has `filterCalls`,
+                    `filterFaults` and `filterMeanMs`. As long as only filters have been called, it has no request
+                    metrics.""")
+    @Descriptor("shows a plugin's services, its metrics by role, and the state of its trial")
     @Arguments("NAME: its symbolic name or the name of its file, as in plugin:list")
+    @JsonNames("name versions{name version state sinceMs file reason services filters roles{role requests"
+            + " failures errors busyMeanMs answerMeanMs filtered faults filterMeanMs busyMs allocatedBytes}"
+            + " trial{sharePercent maxErrorsPercent maxLatencyFactor begunBy sinceSeconds end requests"
+            + " errors failures meanMs formerRequests expectedErrorPercent expectedMeanMs}}")
     public Details show(CommandSession session, ParsedArguments words) {
         return text().details(words.word(0));
     }
 
-    @Command(name = "plugin:try", example = "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m")
+    @Command(
+            name = "plugin:try",
+            example = "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m",
+            details = "See docs/operate/plugins.md#trials.")
     @Descriptor("puts a jar on trial for a share of the connections; the node removes it if it exceeds a limit")
     @Arguments({
         "FILE: the jar, with its absolute path on the node's machine",
         "[--share N%]: the share of connections; default 10%, or 100% with --for",
-        "[--for TIME]: keeps the plugin after this time (90s, 10m, 2h) within its limits; default: no end",
+        "[--for TIME]: keeps the plugin once it has stayed within its limits this long (90s, 10m,"
+                + " 2h); by default, the trial has no end",
         "[--max-errors N%]: how far its error rate may exceed that of the previous version; default 1%",
         "[--max-latency Nx]: its latency limit, as a multiple of the previous version's; default 2x"
     })
@@ -197,8 +232,11 @@ public final class PluginCommands implements CommandSet {
         return done(session, name, present().keep(name, caller(session)));
     }
 
-    @Command(name = "plugin:remove", example = "plugin:remove com.example.masking")
-    @Descriptor("removes a plugin, on trial or not: restores the previous behaviour, renames its jar in deploy/")
+    @Command(
+            name = "plugin:remove",
+            example = "plugin:remove com.example.masking",
+            details = "The options are for removing a plugin from the whole cluster. See docs/operate/rollout.md.")
+    @Descriptor("ends a plugin's trial, or removes a deployed plugin and renames its jar in deploy/")
     @Arguments({
         "NAME: its symbolic name or the name of its file, as in plugin:list",
         "[--cluster]: removes all its versions from all brokers, also from those that come back later",
@@ -230,8 +268,11 @@ public final class PluginCommands implements CommandSet {
         return done(session, name, present().remove(name, caller(session)));
     }
 
-    @Command(name = "plugin:rollout", example = "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m")
-    @Descriptor("brings a plugin to all brokers, one after the other; all go back if one does worse")
+    @Command(
+            name = "plugin:rollout",
+            example = "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m",
+            details = "See docs/operate/rollout.md.")
+    @Descriptor("deploys a plugin on one broker at a time, and rolls all back if errors or latency rise")
     @Arguments({
         "PLUGIN: the name of a plugin that is live on this node, or the absolute path of a jar or folder",
         CONTROLLERS,

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
@@ -19,7 +20,8 @@ public final class ProcessorCommands implements CommandSet {
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
     @Command(name = "processor:list", example = "processor:list")
-    @Descriptor("network threads with their connections and unsent responses")
+    @Descriptor("lists the network threads with their connections and unsent responses")
+    @JsonNames("role processor listener connections responses thread")
     public Table list() {
         Table table = new Table("ROLE", "PROCESSOR", "LISTENER", "CONNECTIONS", "RESPONSES", "THREAD");
         ByRole.sorted(transports).forEach((role, transport) -> transport

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ConfigEdit;
@@ -29,11 +30,12 @@ public final class ProcessorCountCommands implements CommandSet {
     @Command(name = "processors:set", example = "processors:set 6 EXTERNAL")
     @Descriptor("sets the number of network threads of each listener, or of one; connections stay open")
     @Arguments({
-        "N: from half the current number (rounded down) to double, or any with --stepwise",
+        "N: the new number of threads, from half the current number (rounded down) to double; --stepwise goes further",
         "[LISTENER]: only this listener; default: all that have no number of their own",
         ChangeSubmitter.STEPWISE + "processors:set 16 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
+    @JsonNames(ChangeSubmitter.JSON)
     public Details set(CommandSession session, ParsedArguments words) {
         String number = String.valueOf(words.positive(0));
         CurrentSettings current = changes.current();

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
@@ -19,7 +20,8 @@ public final class QueueCommands implements CommandSet {
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
     @Command(name = "queue:show", example = "queue:show")
-    @Descriptor("request channels with waiting requests, handler threads and how many are busy")
+    @Descriptor("shows each request queue with its waiting requests, and how many handler threads are busy")
+    @JsonNames("queues{role waiting capacity handlerThreads busy}")
     public Table show() {
         Table table = new Table("ROLE", "WAITING", "CAPACITY", "HANDLER-THREADS", "BUSY");
         ByRole.sorted(dispatchers)

@@ -3,6 +3,7 @@ package io.gregor.shell;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.QuotaView.ThrottledRow;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.QuotaPrecedence;
@@ -33,8 +34,12 @@ public final class QuotaCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<QuotaView> views = List.of();
 
-    @Command(name = "quota:list", example = "quota:list entity~alice")
-    @Descriptor("quotas of users, client ids and addresses, and how many connections each throttles on this node")
+    @Command(
+            name = "quota:list",
+            example = "quota:list entity~alice",
+            details = "Throttled connections are not counted for `connection_creation_rate`.")
+    @Descriptor("lists the quotas, and how many connections each throttles on this node")
+    @JsonNames("entity key value throttledConnections")
     public Table list(List<String> filters) {
         ClientQuotasImage quotas = ByRole.sorted(metadata).values().stream()
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.replication.ReplicationView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.ReassignmentText;
@@ -18,8 +19,13 @@ public final class ReassignmentCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ReplicationView view;
 
-    @Command(name = "reassignment:list", example = "reassignment:list topic=orders")
-    @Descriptor("replicas that move between brokers: progress, rate, time left, and what limits them")
+    @Command(
+            name = "reassignment:list",
+            example = "reassignment:list topic=orders",
+            details = "See docs/operate/replicas.md#moving-replicas.")
+    @Descriptor("lists the cluster's reassignments with their progress, rate, time left, and what limits them")
+    @JsonNames("topic partition from to broker progressPercent sizeBytes bytesPerSecond leftMs cause"
+            + " causeObserved why remedy")
     public Table list(List<String> filters) {
         return ReassignmentText.list(ReplicaCommands.require(view).reassignments(), filters);
     }

@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.change.ConfigReload;
 import io.gregor.internal.change.ConfigReload.Result;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
@@ -43,9 +44,16 @@ public final class ReloadCommands implements CommandSet {
         this.file = file;
     }
 
-    @Command(name = "config:reload", example = "config:reload --dry-run")
+    @Command(
+            name = "config:reload",
+            example = "config:reload --dry-run",
+            details =
+                    """
+                    In JSON, `before` and `after` map each changed key to its value. See
+                    docs/reference/configuration.md#reloading-the-file.""")
     @Descriptor("reads the configuration file and logback.xml again, and applies what can change live")
     @Arguments("[--dry-run]: validates the configuration file's changes without applying them")
+    @JsonNames("change dryRun before after overridden needRestart loggingReloaded")
     public Details reload(CommandSession session, ParsedArguments words) {
         boolean isDryRun = words.has("--dry-run");
         ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> "", STEP);

@@ -3,6 +3,7 @@ package io.gregor.shell;
 import io.gregor.internal.replication.LogVerifier;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicationView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.ParsedArguments;
@@ -32,19 +33,29 @@ public final class ReplicaCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LogVerifier verifier;
 
-    @Command(name = "replica:list", example = "replica:list --problems")
-    @Descriptor("partitions of the cluster: leader, ISR, and which replica is out of sync, since when and why")
+    @Command(
+            name = "replica:list",
+            example = "replica:list --problems",
+            details =
+                    """
+                    A `?` marks a cause that the node has inferred but not observed; in JSON, `causeObserved` is then
+                    false. See docs/operate/replicas.md#what-to-look-at.""")
+    @Descriptor("lists the cluster's partitions with leader and ISR, and why a replica is out of sync")
     @Arguments({
         Table.FILTERS,
         "[--problems]: only what is offline, under-min-isr, under-replicated, incomplete, damaged or uncleanable"
     })
+    @JsonNames("topic partition state leader replicas isr minIsr out lag outOfSyncMs cause causeObserved why"
+            + " remedy broker")
     public Table list(ParsedArguments words) {
         return PartitionText.list(require(view).partitions(), words.from(0), words.has("--problems"));
     }
 
     @Command(name = "replica:show", example = "replica:show orders-0")
-    @Descriptor("the replicas of one partition: role, rack, end offset, lag, size and log directory")
+    @Descriptor("shows the role, rack, end offset, lag, size and log directory of each replica of a partition")
     @Arguments("PARTITION: the topic, a hyphen and the number of the partition")
+    @JsonNames("topic partition state minIsr preferredLeader leaderEpoch replicas{broker rack role endOffset"
+            + " lag sizeBytes directory outOfSyncMs cause causeObserved why remedy}")
     public Details show(ParsedArguments words) {
         String name = words.word(0);
         TopicPartition partition = parse(name);
@@ -55,9 +66,13 @@ public final class ReplicaCommands implements CommandSet {
         return PartitionText.show(report.rows().get(0), report.unanswered());
     }
 
-    @Command(name = "replica:verify", example = "replica:verify orders-0")
-    @Descriptor("reads this broker's logs and checks every batch; damage is healed from another replica")
+    @Command(
+            name = "replica:verify",
+            example = "replica:verify orders-0",
+            details = "See docs/operate/recover.md#damaged-logs.")
+    @Descriptor("checks every batch in this broker's logs; the broker repairs damage from another replica")
     @Arguments("[PARTITION]: the topic, a hyphen and the number of the partition; without it, all on this broker")
+    @JsonNames("topic partition sizeBytes result offsets")
     public Table verify(ParsedArguments words) {
         Optional<TopicPartition> only = words.find(0).map(ReplicaCommands::parse);
         List<LogVerifier.Verified> logs;

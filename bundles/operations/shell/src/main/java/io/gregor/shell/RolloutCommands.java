@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.internal.rollout.Rollouts;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
@@ -32,12 +33,13 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = {CommandSet.class, RolloutCommands.class})
 public final class RolloutCommands implements CommandSet {
     static final String FOR =
-            "[--for TIME]: how long the first node is watched; default 30s. The others get at most 10s";
+            "[--for TIME]: how long the first node is watched; default 30s. Each further node is watched for at most 10s";
     static final String MAX_ERRORS = "[--max-errors N%]: how far an error rate may exceed the expected one; default 1%";
     static final String MAX_LATENCY =
             "[--max-latency Nx]: the latency limit, as a multiple of the expected one; default 2x";
     static final String SKIP = "[--skip NODE]...: leaves out a node, such as one that is down";
-    static final String ALLOW_IDLE = "[--allow-idle]: goes on even if the first node has too little traffic to tell";
+    static final String ALLOW_IDLE =
+            "[--allow-idle]: continues even if the first node has too little traffic to judge the change";
     static final String DRY_RUN = "[--dry-run]: has every node check the change without applying it";
 
     private static final Duration PROGRESS = Duration.ofMillis(100);
@@ -46,7 +48,8 @@ public final class RolloutCommands implements CommandSet {
     volatile @Nullable Rollouts rollouts;
 
     @Command(name = "rollout:show", example = "rollout:show")
-    @Descriptor("the current or last rollout of each node")
+    @Descriptor("shows the current or last rollout of each node")
+    @JsonNames("nodes{node rollout change state}")
     public Table show() {
         Table table = new Table("NODE", "ROLLOUT", "CHANGE", "STATE");
         present()
@@ -56,8 +59,8 @@ public final class RolloutCommands implements CommandSet {
         return table.inField("nodes");
     }
 
-    @Command(name = "rollout:abort", example = "rollout:abort")
-    @Descriptor("ends the rollout in progress, from any broker; all nodes go back")
+    @Command(name = "rollout:abort", example = "rollout:abort", details = "You can run it on any broker.")
+    @Descriptor("stops the rollout in progress, and rolls it back on all nodes")
     public Details abort(CommandSession session) {
         return Details.message(
                 present().abort(Caller.of(session).user()).lines().toList());

@@ -26,18 +26,18 @@ public final class ShellCommands implements CommandSet {
     }
 
     @Command(name = "shell:complete", example = "shell:complete li")
-    @Descriptor("the command names with this prefix, one a line")
-    public String complete(CommandSession session, @Descriptor("the first letters") String prefix) {
+    @Descriptor("lists the command names with this prefix, one per line")
+    public String complete(CommandSession session, @Descriptor("the prefix") String prefix) {
         return String.join("\n", CommandNames.of(session).startingWith(prefix));
     }
 
-    @Descriptor("command names, one a line, for completion in a terminal")
+    @Descriptor("lists the names of all commands, one per line")
     public String complete(CommandSession session) {
         return complete(session, "");
     }
 
     @Command(name = "shell:suggest", example = "shell:suggest -- topic:read ord")
-    @Descriptor("what the last word of a command can become, one a line: commands, options and names")
+    @Descriptor("lists the completions of the last word of a command line, one per line")
     @Arguments("WORD...: the words so far, after --; the last may be empty")
     public @Nullable String suggest(CommandSession session, ParsedArguments words) {
         List<String> found = new Suggestions(session, pages).of(words.from(0));

@@ -5,6 +5,7 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.IgnoredGuards;
 import io.gregor.shell.internal.Arguments;
@@ -45,9 +46,13 @@ public final class StatusCommands implements CommandSet {
         this.readiness = readiness;
     }
 
-    @Command(name = "node:status", example = "node:status")
-    @Descriptor("whether this node is ready, and if not why; as /readyz")
+    @Command(
+            name = "node:status",
+            example = "node:status",
+            details = "See docs/operate/monitor.md#when-a-node-is-ready.")
+    @Descriptor("says whether this node is ready and, if not, why; /readyz gives the same answer")
     @Arguments("[--wait]: waits up to 10 seconds for the node to become ready")
+    @JsonNames("ready phase reason")
     public Details status(CommandSession session, ParsedArguments words) {
         long deadlineNs = System.nanoTime() + (words.has("--wait") ? WAIT.toNanos() : 0);
         ProgressWaiter progress = new ProgressWaiter(

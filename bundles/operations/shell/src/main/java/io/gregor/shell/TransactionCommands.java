@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.internal.transactions.TransactionCoordinator;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
@@ -47,8 +48,12 @@ public final class TransactionCommands implements CommandSet {
         this.clockMs = clockMs;
     }
 
-    @Command(name = "transaction:list", example = "transaction:list state=Ongoing")
-    @Descriptor("transactional ids that this broker coordinates: state, producer, time-out, duration, partitions")
+    @Command(
+            name = "transaction:list",
+            example = "transaction:list state=Ongoing",
+            details = "`coordinator` is the partition of `__transaction_state` that stores the id.")
+    @Descriptor("lists the transactional ids that this broker coordinates, with their state and partitions")
+    @JsonNames("id state producer epoch coordinator timeoutMs durationMs partitions")
     public Table list(List<String> filters) {
         TransactionCoordinator present = coordinator;
         if (present == null) {

@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
@@ -34,9 +35,17 @@ public final class TuneCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
-    @Command(name = "tune:show", example = "tune:show broker")
-    @Descriptor("the last minute's metrics in the order to check them, and the setting to change")
-    @Arguments("[ROLE]: broker or controller alone")
+    @Command(
+            name = "tune:show",
+            example = "tune:show broker",
+            details =
+                    """
+                    The bottleneck is `handlers`, `network`, `disk`, `clients`, `none` or `unknown`. Each figure is a
+                    time in milliseconds, a ratio or a count. Its state is `ok`, `look` if it needs your attention, or
+                    `too few` if there were too few requests to judge. See docs/operate/tuning.md.""")
+    @Descriptor("names the bottleneck of the last minute, with the metrics behind it and the setting to change")
+    @Arguments("[ROLE]: broker or controller; default: all roles of this node")
+    @JsonNames("roles{role bottleneck advice figures{role figure value good state}}")
     public Details show(ParsedArguments words) throws InterruptedException {
         Optional<String> wanted = words.find(0);
         MachineLoad machine = reading.machine();

@@ -11,6 +11,7 @@ import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.ClusterUpdates.NodeRelease;
 import io.gregor.internal.rollout.ClusterUpdates.Restarts;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
@@ -51,7 +52,7 @@ public final class UpdateCommands implements CommandSet {
     private static final String RESTART =
             "[--restart]: with --cluster, restarts one node after the other if the release needs it";
     private static final String YES =
-            "[--yes]: accepts nodes without a supervisor, and partitions that a restart takes offline";
+            "[--yes]: continues even if a node has no supervisor to start it again, or a restart takes partitions offline";
     private static final List<String> ONLY_OF_CLUSTER =
             List.of("--max-errors", "--max-latency", "--allow-idle", "--skip", "--restart", "--yes");
     private static final Duration WATCH = Duration.ofSeconds(5);
@@ -74,8 +75,12 @@ public final class UpdateCommands implements CommandSet {
     }
 
     @Command(name = "update:show", example = "update:show")
-    @Descriptor("the release that runs, the one that is installed, and the one that update:undo goes back to")
+    @Descriptor("shows the running release, the installed one, and the one that update:undo rolls back to")
     @Arguments("[--cluster]: lists the release of every node")
+    @JsonNames({
+        "running runningDirectory installed installedDirectory previous previousDirectory progress",
+        "--cluster: nodes{node running previous state}"
+    })
     public Output show(ParsedArguments words) {
         if (words.has(CLUSTER)) {
             return releases();
@@ -115,13 +120,20 @@ public final class UpdateCommands implements CommandSet {
                 .with(name + "Directory", release == null ? null : release.directory());
     }
 
-    @Command(name = "update:apply", example = "update:apply /opt/gregor-0.1.1.tar.gz --dry-run")
-    @Descriptor("takes over a newer release of Gregor, live if it can: all of its changes, or none")
+    @Command(
+            name = "update:apply",
+            example = "update:apply /opt/gregor-0.1.1.tar.gz --dry-run",
+            details =
+                    """
+                    The node applies either all of the release's changes or none. `gregor update` calls this command.
+                    With `--cluster`, the JSON has only `message`. See docs/operate/upgrade.md.""")
+    @Descriptor("updates Gregor to a newer release, without a restart if the release allows it")
     @Arguments({
         "FILE: the release's .tar.gz or folder, with its absolute path on the node's machine",
         FOR + ". With --cluster, how long the first node is watched; default 30s",
         DRY_RUN,
-        "[--cluster]: updates all nodes, which must all have FILE; all go back if one refuses or does worse",
+        "[--cluster]: updates all nodes, which must all have FILE; rolls all back if one refuses, or"
+                + " if errors or latency rise",
         RolloutCommands.MAX_ERRORS,
         RolloutCommands.MAX_LATENCY,
         RolloutCommands.ALLOW_IDLE,
@@ -129,6 +141,7 @@ public final class UpdateCommands implements CommandSet {
         RESTART,
         YES
     })
+    @JsonNames("message changes{part how effect}")
     public Details apply(CommandSession session, ParsedArguments words) {
         Path distribution = words.file(0);
         if (words.has(CLUSTER)) {
@@ -137,8 +150,8 @@ public final class UpdateCommands implements CommandSet {
         return report(session, updates.apply(distribution, order(session, words)));
     }
 
-    @Command(name = "update:undo", example = "update:undo")
-    @Descriptor("goes back to the release before the last update, live if it can")
+    @Command(name = "update:undo", example = "update:undo", details = "With `--cluster`, the JSON has only `message`.")
+    @Descriptor("rolls back to the release before the last update, without a restart if possible")
     @Arguments({
         FOR,
         DRY_RUN,
@@ -147,6 +160,7 @@ public final class UpdateCommands implements CommandSet {
         RESTART,
         YES
     })
+    @JsonNames("message changes{part how effect}")
     public Details undo(CommandSession session, ParsedArguments words) {
         if (words.has(CLUSTER)) {
             return lead(session, lines -> cluster().undo(terms(session, words), restarts(words), lines));
@@ -154,8 +168,14 @@ public final class UpdateCommands implements CommandSet {
         return report(session, updates.undo(order(session, words)));
     }
 
-    @Command(name = "cluster:restart", example = "cluster:restart --dry-run")
-    @Descriptor("restarts one node after the other, each when no partition and no quorum suffers")
+    @Command(
+            name = "cluster:restart",
+            example = "cluster:restart --dry-run",
+            details =
+                    """
+                    Unlike a rollout, it continues even if the cluster has no traffic. See
+                    docs/operate/upgrade.md#upgrading-with-a-restart.""")
+    @Descriptor("restarts the nodes one at a time, each as soon as its partitions and the quorum can spare it")
     @Arguments({
         "[--for TIME]: how long the first node is compared with the others; default 30s",
         "[--dry-run]: only shows the warnings, and how long it would take",
@@ -168,14 +188,21 @@ public final class UpdateCommands implements CommandSet {
         return lead(session, lines -> cluster().restart(terms(session, words).allowingIdle(), consent(words), lines));
     }
 
-    @Command(name = "update:follow", example = "update:follow")
-    @Descriptor("follows the update or the restarts that this node leads, or repeats their result")
+    @Command(
+            name = "update:follow",
+            example = "update:follow",
+            details =
+                    """
+                    The command waits for the end and prints the result. If the operation has already ended, it prints
+                    the result again. Use it when your shell has lost its connection. A program that uses the socket
+                    sends it after status 75; see docs/reference/shell.md#the-socket.""")
+    @Descriptor("shows the progress of the cluster update or rolling restart that was started on this node")
     public Details follow(CommandSession session) {
         return lead(session, cluster()::follow);
     }
 
     @Command(name = "update:abort", example = "update:abort")
-    @Descriptor("ends the restarts that this node leads; the nodes keep the releases that they have")
+    @Descriptor("stops the rolling restart that was started on this node; each node keeps its current release")
     public Details abort(CommandSession session) {
         if (!cluster().isLeading()) {
             throw new IllegalArgumentException("this node leads no update; update:show --cluster shows which does");

@@ -13,6 +13,7 @@ import io.gregor.balance.plan.Layout;
 import io.gregor.balance.plan.Move;
 import io.gregor.balance.plan.Planner;
 import io.gregor.shared.rules.Words;
+import io.gregor.shared.shell.JsonNames;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,33 +72,36 @@ public final class BalanceCommands implements CommandProvider {
             example = "cluster:balance --dry-run",
             console = Access.ALTER,
             arguments = {WAIT, DRY_RUN})
+    @JsonNames(PlanTable.JSON)
     public Map<String, Object> balance(CommandCall call) {
         return order(call, Goal.of(Goal.Kind.BALANCE), Set.of(), Set.of());
     }
 
     @ShellCommand(
             name = "node:decommission",
-            help = "empties brokers, and unregisters each once you have stopped it",
+            help = "moves all replicas off brokers, and unregisters each broker once you have stopped it",
             example = "node:decommission 3 --wait",
             console = Access.ALTER,
             arguments = {NODES, WAIT, DRY_RUN})
+    @JsonNames(PlanTable.JSON)
     public Map<String, Object> decommission(CommandCall call) {
         return order(call, Goal.of(Goal.Kind.DECOMMISSION), registered(call), Set.of());
     }
 
     @ShellCommand(
             name = "node:demote",
-            help = "lets brokers keep their replicas, but lead only where no other can",
+            help = "moves leadership off brokers; they keep their replicas, and lead only if no other replica can",
             example = "node:demote 2",
             console = Access.ALTER,
             arguments = {NODES, WAIT, DRY_RUN})
+    @JsonNames(PlanTable.JSON)
     public Map<String, Object> demote(CommandCall call) {
         return order(call, Goal.of(Goal.Kind.DEMOTE), Set.of(), registered(call));
     }
 
     @ShellCommand(
             name = "node:restore",
-            help = "ends the demotion or decommission of brokers; cluster:balance then gives them their share",
+            help = "ends the demotion or decommission of brokers; run cluster:balance to move load back to them",
             example = "node:restore 2",
             console = Access.ALTER,
             arguments = NODES)
@@ -111,7 +115,13 @@ public final class BalanceCommands implements CommandProvider {
             help = "changes the replication factor of a topic",
             example = "topic:replicas orders 3 --wait",
             console = Access.ALTER,
-            arguments = {"TOPIC: its name", "N: the replicas of each partition", WAIT, DRY_RUN})
+            arguments = {
+                "TOPIC: its name",
+                "N: the new replication factor, at least the topic's min.insync.replicas",
+                WAIT,
+                DRY_RUN
+            })
+    @JsonNames(PlanTable.JSON)
     public Map<String, Object> replicas(CommandCall call) {
         String name = call.arguments().get(0);
         String factor = call.arguments().get(1);
@@ -215,13 +225,13 @@ public final class BalanceCommands implements CommandProvider {
 
     @ShellCommand(
             name = "balance:pause",
-            help = "begins no further moves; those under way finish",
+            help = "starts no further moves until balance:resume; the moves in progress finish",
             console = Access.ALTER)
     public String pause(CommandCall call) {
         return call.changeCluster(Map.of(Wishes.PAUSED, "true"));
     }
 
-    @ShellCommand(name = "balance:resume", help = "ends a pause", console = Access.ALTER)
+    @ShellCommand(name = "balance:resume", help = "continues the moves after balance:pause", console = Access.ALTER)
     public String resume(CommandCall call) {
         return cluster.wishes().isPaused()
                 ? call.changeCluster(Collections.singletonMap(Wishes.PAUSED, null))
@@ -230,7 +240,7 @@ public final class BalanceCommands implements CommandProvider {
 
     @ShellCommand(
             name = "balance:cancel",
-            help = "takes back the moves under way, and drops the rest",
+            help = "rolls back the moves in progress, and drops those that have not started",
             console = Access.ALTER)
     public String cancel(CommandCall call) {
         Wishes wishes = cluster.wishes();
@@ -247,13 +257,14 @@ public final class BalanceCommands implements CommandProvider {
     /** An open console asks every two seconds, so a plan is kept for ten times as long as it took. */
     @ShellCommand(
             name = "balance:list",
-            help = "the brokers, now and after cluster:balance",
+            help = "lists each broker's replicas, leaders and bytes, now and as cluster:balance would leave them",
             readOnly = true,
             console = Access.DESCRIBE)
     @Panel(
             title = "Balance",
             bars = {"sizeBytes", "sizeAfterBytes"},
             buttons = {"cluster:balance", "node:decommission", "node:demote", "node:restore"})
+    @JsonNames(PlanTable.BROKERS_JSON)
     public synchronized Rows list(CommandCall call) {
         long beganMs = cluster.time.hiResClockMs();
         if (shown == null || beganMs >= shownUntilMs || !shown.wishes().equals(cluster.wishes())) {
@@ -265,13 +276,14 @@ public final class BalanceCommands implements CommandProvider {
 
     @ShellCommand(
             name = "balance:show",
-            help = "the progress of the last order, and its moves under way",
+            help = "shows the progress of the latest balancing operation, and its moves in progress",
             readOnly = true,
             console = Access.DESCRIBE)
     @Panel(
             title = "Moves",
             bars = "sizeBytes",
             buttons = {"balance:pause", "balance:resume", "balance:cancel"})
+    @JsonNames("state progress node moves{topic partition from to disk sizeBytes}")
     public Map<String, Object> show(CommandCall call) {
         Progress progress = Progress.read(cluster);
         Rows moves = new Rows("TOPIC", "PARTITION", "FROM", "TO", "DISK", "SIZE=sizeBytes");

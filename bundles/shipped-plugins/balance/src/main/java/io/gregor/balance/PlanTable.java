@@ -13,6 +13,13 @@ import java.util.Map;
 record PlanTable(Layout layout, List<Move> moves, Wishes wishes) {
     private static final long MOVE_MS = 200;
 
+    /** The JSON names of {@link #brokers}. */
+    static final String BROKERS_JSON =
+            "broker rack state replicas replicasAfter leaders leadersAfter sizeBytes sizeAfterBytes";
+
+    /** The JSON names of {@link #details}. */
+    static final String JSON = "brokers{" + BROKERS_JSON + "} moves bytes timeMs message";
+
     Rows brokers() {
         Rows rows = new Rows(
                 "BROKER",

@@ -13,6 +13,7 @@ import io.gregor.contracts.Contracts.Verdict;
 import io.gregor.shared.rules.Tally;
 import io.gregor.shared.rules.TopicArgument;
 import io.gregor.shared.rules.Words;
+import io.gregor.shared.shell.JsonNames;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,12 +72,12 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:set",
-            help = "gives a topic a contract, or changes the named parts of it",
+            help = "gives a topic a contract, or changes it; the parts that you do not name stay as they are",
             example = "contract:set orders --json-schema /etc/order.json --rule 'value.amount > 0' --mode reject",
             console = Access.LOGIN,
             arguments = {
                 TOPIC,
-                "[--mode MODE]: observe, reject or dead-letter; a new contract observes",
+                "[--mode MODE]: observe, reject or dead-letter; default for a new contract: observe",
                 ContractOptions.RULE,
                 ContractOptions.SUBJECT,
                 ContractOptions.JSON_SCHEMA,
@@ -84,8 +85,9 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.PROTOBUF,
                 ContractOptions.MESSAGE,
                 ContractOptions.KEY,
-                "[--dead-letter-topic NAME]: is created if it is missing; default: TOPIC.dead-letters",
-                "[--force]: even if a broker lacks the plugin, or is Kafka's",
+                "[--dead-letter-topic NAME]: the topic for bad records, which is created if it is missing;"
+                        + " default: TOPIC.dead-letters",
+                "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka",
                 DRY_RUN
             })
     public String set(CommandCall call) throws InterruptedException, ExecutionException {
@@ -141,7 +143,7 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:unset",
-            help = "removes a topic's contract; its dead letters stay",
+            help = "removes a topic's contract, but keeps its dead-letter topic",
             example = "contract:unset orders",
             console = Access.LOGIN,
             arguments = {TOPIC, DRY_RUN})
@@ -156,13 +158,14 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:list",
-            help = "the contracts, and how many records have passed or broken each",
+            help = "lists the contracts, and how many records have passed or violated each",
             readOnly = true,
             console = Access.LOGIN)
     @Panel(
             title = "Contracts",
             rates = {"passed", "violating"},
             buttons = {"contract:set", "contract:unset"})
+    @JsonNames("topic mode key value rules passed violating unchecked")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("TOPIC", "MODE", "KEY", "VALUE", "RULES", "PASSED", "VIOLATING", "UNCHECKED");
         Map<String, List<Tally.Row>> counts = contracts.tally().rows(rows::note).stream()
@@ -185,10 +188,11 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:offenders",
-            help = "the clients that break contracts, each with its last violation",
+            help = "lists the clients that violate contracts, each with its last violation",
             readOnly = true,
             console = Access.LOGIN)
     @Panel(title = "Who breaks contracts", bars = "violating")
+    @JsonNames("topic principal clientId passed violating lastAtMs example")
     public Rows offenders(CommandCall call) {
         return clients(row -> sum(List.of(row), Verdict.VIOLATING) > 0
                 && visible(call, row.who().subject()).isPresent());
@@ -196,11 +200,13 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:show",
-            help = "a topic's contract, and who keeps or breaks it",
+            help = "shows a topic's contract, and how many records of each client have passed or violated it",
             example = "contract:show orders",
             readOnly = true,
             console = Access.LOGIN,
             arguments = TOPIC)
+    @JsonNames("topic mode key value rules deadLetters clients{topic principal clientId passed violating"
+            + " lastAtMs example}")
     public Map<String, @Nullable Object> show(CommandCall call) {
         String topic = topic(call, AclOperation.DESCRIBE_CONFIGS).name();
         AbstractConfig settings = present(topic);
@@ -218,7 +224,7 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:test",
-            help = "runs a topic's contract, with the named changes, over the records that are there",
+            help = "checks a topic's stored records against its contract; options try out changes without saving them",
             example = "contract:test orders --rule 'value.amount > 0'",
             readOnly = true,
             console = Access.LOGIN,
@@ -233,6 +239,7 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.KEY,
                 "[--last N]: only the last N offsets of each partition"
             })
+    @JsonNames("passed violating unread examples{partition offset reason value}")
     public Map<String, Object> test(CommandCall call) throws InterruptedException, ExecutionException {
         ClusterMetadata.Topic topic = topic(call, AclOperation.DESCRIBE_CONFIGS);
         call.require(AclOperation.READ, ResourceType.TOPIC, topic.name());

@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class ContractOptions {
     static final String JSON_SCHEMA =
             "[--json-schema FILE]: a JSON Schema for values, with its absolute path on this node";
-    static final String AVRO = "[--avro FILE]: a schema of Avro, for values without a schema id";
-    static final String PROTOBUF = "[--protobuf FILE]: a schema of Protobuf, for values without a schema id";
-    static final String MESSAGE = "[--message NAME]: the message in that file; default: its first";
+    static final String AVRO = "[--avro FILE]: an Avro schema, for values without a schema id";
+    static final String PROTOBUF = "[--protobuf FILE]: a Protobuf schema, for values without a schema id";
+    static final String MESSAGE = "[--message NAME]: the message type in the Protobuf schema; default: the first";
     static final String SUBJECT =
-            "[--subject SUBJECT]: values must name and fit a version of it in the registry; none for no schema";
-    static final String KEY = "[--key]: the schema or subject is that of the keys";
-    static final String RULE =
-            "[--rule CEL]...: must be true of key, value, headers and principal; replaces all rules, and none deletes them";
+            "[--subject SUBJECT]: each value must carry the id of a schema of this registry subject, and"
+                    + " match it; --subject none removes the schema";
+    static final String KEY = "[--key]: applies the schema or subject to the keys instead of the values";
+    static final String RULE = "[--rule CEL]...: a condition on key, value, headers and principal that each record must"
+            + " meet. The given rules replace all existing ones; --rule none deletes them";
 
     private static final String NONE = "none";
     private static final Map<String, Format> FILES =

@@ -7,6 +7,7 @@ import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.shared.rules.RuleJson;
+import io.gregor.shared.shell.JsonNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,16 +52,17 @@ public final class FaultCommands implements CommandProvider {
 
     @ShellCommand(
             name = "fault:set",
-            help = "harms chosen requests on all brokers, for a limited time",
+            help = "injects a fault into the selected requests on all brokers, for a limited time",
             example = "fault:set slow delay=2s --api Produce --topic orders --for 5m",
             console = Access.ALTER_CONFIGS,
             arguments = {
-                "FAULT: a name for it",
+                "FAULT: a name that you choose for the fault",
                 "EFFECT: error=NAME, delay=TIME, throttle=TIME, disconnect, lose-response, " + EVENTS,
-                "[--api API]...: only these; default: all, or Produce and Fetch with a topic, or Produce for lose-response",
+                "[--api API]...: only requests of these APIs. The default is all APIs, but Produce and Fetch"
+                        + " with --topic, and Produce for lose-response",
                 "[--topic TOPIC]...: only these topics; each name may end in *",
                 "[--client ID]...: only these client ids",
-                "[--principal PRINCIPAL]...: only these",
+                "[--principal PRINCIPAL]...: only these principals",
                 "[--node ID]...: only on these brokers",
                 "[--times N]: ends after N hits in the cluster, at most 1000",
                 "[--for TIME]: ends after this time, at most 24h; default: 10m",
@@ -89,9 +91,9 @@ public final class FaultCommands implements CommandProvider {
 
     @ShellCommand(
             name = "fault:unset",
-            help = "ends a fault, or all",
+            help = "ends one fault, or all faults",
             console = Access.ALTER_CONFIGS,
-            arguments = {"[FAULT]: its name", DRY_RUN})
+            arguments = {"[FAULT]: the fault's name in fault:list; default: all faults", DRY_RUN})
     public String unset(CommandCall call) {
         List<String> names = call.arguments();
         Map<String, @Nullable String> values = deletions(rule -> names.isEmpty() || names.contains(rule.name));
@@ -119,13 +121,14 @@ public final class FaultCommands implements CommandProvider {
 
     @ShellCommand(
             name = "fault:list",
-            help = "the faults, with their hits on this broker and what is left of them",
+            help = "lists the faults with their hits on this broker, and the hits and time that each has left",
             readOnly = true,
             console = Access.DESCRIBE_CONFIGS)
     @Panel(
             title = "Faults",
             rates = "hitsHere",
             buttons = {"fault:set", "fault:unset", "fault:now"})
+    @JsonNames("fault effect for hitsHere hitsLeft timeLeftMs")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("FAULT", "EFFECT", "FOR", "HITS-HERE", "HITS-LEFT", "TIME-LEFT=timeLeftMs");
         for (FaultRule rule : faults.rules()) {

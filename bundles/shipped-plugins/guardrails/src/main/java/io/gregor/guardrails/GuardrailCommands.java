@@ -10,6 +10,7 @@ import io.gregor.guardrails.Guardrails.Cost;
 import io.gregor.shared.rules.RuleJson;
 import io.gregor.shared.rules.Tally;
 import io.gregor.shared.rules.Words;
+import io.gregor.shared.shell.JsonNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,8 @@ public final class GuardrailCommands implements CommandProvider {
 
     @ShellCommand(
             name = "guardrail:set",
-            help = "sets a rule for clients on all brokers; without a check, changes the named parts of it",
+            help =
+                    "sets a rule for clients on all brokers; without CHECK, changes the given options of an existing rule",
             example = "guardrail:set durable acks-all --topic orders --mode refuse",
             console = Access.ALTER_CONFIGS,
             arguments = {
@@ -58,10 +60,10 @@ public final class GuardrailCommands implements CommandProvider {
                 "[CHECK]: producers=60/m, joins=60/m, commits=100/s, connections=20/s, min-version=3.0, acks-all, compressed, no-delete,"
                         + " partitions=1..100, replicas=3.., retention=1h..30d or name=REGEX",
                 "[--mode MODE]: observe, throttle or refuse; default: observe",
-                "[--principal PRINCIPAL]...: only these; each name may end in *",
-                "[--except PRINCIPAL]...: not these",
+                "[--principal PRINCIPAL]...: only these principals; each name may end in *",
+                "[--except PRINCIPAL]...: exempts these principals",
                 "[--client ID]...: only these client ids",
-                "[--software NAME]...: only these, as in connection:list",
+                "[--software NAME]...: only this client software, as named in connection:list",
                 "[--topic TOPIC]...: only these topics",
                 DRY_RUN
             })
@@ -76,7 +78,8 @@ public final class GuardrailCommands implements CommandProvider {
 
     @ShellCommand(
             name = "guardrail:observe",
-            help = "observes a small set of sound rules; those that exist stay as they are",
+            help = "adds starter rules in observe mode: producers, joins, commits, connections, acks-all,"
+                    + " partitions; keeps existing ones",
             console = Access.ALTER_CONFIGS,
             arguments = DRY_RUN)
     public String observe(CommandCall call) {
@@ -113,13 +116,14 @@ public final class GuardrailCommands implements CommandProvider {
 
     @ShellCommand(
             name = "guardrail:list",
-            help = "the rules for clients, and how many requests each has hit",
+            help = "lists the rules for clients, and how many requests have violated each",
             readOnly = true,
             console = Access.DESCRIBE_CONFIGS)
     @Panel(
             title = "Guard rails",
             rates = "hits",
             buttons = {"guardrail:observe", "guardrail:set", "guardrail:unset"})
+    @JsonNames("rule check mode for hits")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("RULE", "CHECK", "MODE", "FOR", "HITS");
         Map<String, Long> hits = guardrails.hits.sums(0, rows::note);
@@ -136,10 +140,11 @@ public final class GuardrailCommands implements CommandProvider {
 
     @ShellCommand(
             name = "guardrail:hits",
-            help = "the clients that each rule hits, or would hit, with an example",
+            help = "lists the clients that violate each rule, also in observe mode, with an example",
             readOnly = true,
             console = Access.DESCRIBE_CONFIGS)
     @Panel(title = "Whom the guard rails hit", bars = "hits")
+    @JsonNames("rule principal clientId hits lastAtMs topic example")
     public Rows hits(CommandCall call) {
         Rows rows = new Rows("RULE", "PRINCIPAL", "CLIENT-ID", "HITS", "LAST=lastAtMs", "TOPIC", "EXAMPLE");
         for (Tally.Row row : guardrails.hits.rows(rows::note)) {
@@ -160,11 +165,13 @@ public final class GuardrailCommands implements CommandProvider {
 
     @ShellCommand(
             name = "client:top",
-            help = "who costs what on all brokers: requests and bytes a second now, and totals",
+            help = "lists each client's load on all brokers: current requests and bytes per second, and totals",
             example = "client:top --sort -producers --top 5",
             readOnly = true,
             console = Access.DESCRIBE)
     @Panel(title = "Who costs what", bars = "requestsPerSecond")
+    @JsonNames("principal clientId requestsPerSecond inPerSecondBytes outPerSecondBytes requests producers"
+            + " joins commits connections")
     public Rows top(CommandCall call) {
         Rows rows = new Rows(
                 "PRINCIPAL",

@@ -14,6 +14,7 @@ import io.gregor.shared.rules.Tally;
 import io.gregor.shared.rules.TextFile;
 import io.gregor.shared.rules.TopicArgument;
 import io.gregor.shared.rules.Words;
+import io.gregor.shared.shell.JsonNames;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.HashMap;
@@ -63,22 +64,25 @@ public final class TransformCommands implements CommandProvider {
 
     @ShellCommand(
             name = "transform:set",
-            help = "masks, hides or transforms a topic's records; changes only the named parts of a rule that exists",
+            help = "sets a rule that masks, hides or transforms a topic's records; an existing rule keeps the"
+                    + " options you omit",
             example = "transform:set orders cards --mask card.number --except User:billing",
             console = Access.LOGIN,
             arguments = {
                 TOPIC,
                 RULE,
                 "[--mask FIELD]...: replaces this field of each value, such as card.number",
-                "[--with TEXT]: the replacement; default: ***",
-                "[--hide CONDITION]: hides records, such as value.level=secret or headers.tenant!={user}",
-                "[--connect KEY=VALUE]...: a key of Kafka Connect's transforms",
-                "[--connect-file FILE]: the properties of a connector, with their absolute path on this node",
+                "[--with TEXT]: the text that replaces a masked field; default: ***",
+                "[--hide CONDITION]: hides the records that match, such as value.level=secret or"
+                        + " headers.tenant!={user}, where {user} is the consumer's user name",
+                "[--connect KEY=VALUE]...: a transforms or predicates setting, as in Kafka Connect",
+                "[--connect-file FILE]: takes those settings from a connector's properties file, given by its"
+                        + " absolute path on this node",
                 "[--on WHEN]: read or write; default: read",
-                "[--principal PRINCIPAL]...: only for these; each name may end in *",
-                "[--except PRINCIPAL]...: not for these",
+                "[--principal PRINCIPAL]...: only for these principals; each name may end in *",
+                "[--except PRINCIPAL]...: exempts these principals",
                 "[--mode MODE]: observe or apply; default: apply",
-                "[--force]: even if a broker lacks the plugin, or is Kafka's",
+                "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka",
                 DRY_RUN
             })
     public synchronized String set(CommandCall call) throws IOException {
@@ -150,13 +154,14 @@ public final class TransformCommands implements CommandProvider {
 
     @ShellCommand(
             name = "transform:list",
-            help = "the rules on topics' records, and how many each has hit",
+            help = "lists the rules of all topics, and how many records each has affected",
             readOnly = true,
             console = Access.LOGIN)
     @Panel(
             title = "Transforms",
             rates = "hits",
             buttons = {"transform:set", "transform:unset"})
+    @JsonNames("topic rule on mode for hits action")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("TOPIC", "RULE", "ON", "MODE", "FOR", "HITS", "ACTION");
         Map<String, Long> hits = transforms.tally.sums(Transforms.HITS, rows::note);
@@ -174,10 +179,12 @@ public final class TransformCommands implements CommandProvider {
 
     @ShellCommand(
             name = "transform:hits",
-            help = "the clients that each rule hits, or would hit, and the records that it cannot read",
+            help = "lists for each rule and client the records that it affects, or would affect, and those it"
+                    + " cannot parse",
             readOnly = true,
             console = Access.LOGIN)
     @Panel(title = "Whom the transforms hit", bars = "hits")
+    @JsonNames("topic rule principal clientId hits unreadable example")
     public Rows hits(CommandCall call) {
         Rows rows = new Rows("TOPIC", "RULE", "PRINCIPAL", "CLIENT-ID", "HITS", "UNREADABLE", "EXAMPLE");
         Map<String, Stored> rules = visible(call);

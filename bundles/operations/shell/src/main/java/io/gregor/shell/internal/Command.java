@@ -23,4 +23,10 @@ public @interface Command {
 
     /** A command line for the help. */
     String example();
+
+    /**
+     * What a user must know besides the purpose and the arguments, in whole sentences. {@code help COMMAND} prints it. In
+     * {@code docs/reference/commands.md} it is Markdown, and the path of a page becomes a link.
+     */
+    String details() default "";
 }

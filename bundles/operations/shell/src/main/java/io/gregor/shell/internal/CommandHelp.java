@@ -67,6 +67,9 @@ public record CommandHelp(List<CommandPage> pages) {
         if (!page.example().isEmpty()) {
             out.append("\n  example: ").append(page.example());
         }
+        if (!page.details().isEmpty()) {
+            out.append("\n\n").append(page.details().indent(2).stripTrailing());
+        }
         return out.toString();
     }
 

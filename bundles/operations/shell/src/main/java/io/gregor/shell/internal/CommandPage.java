@@ -27,7 +27,7 @@ import org.apache.felix.service.command.Descriptor;
  */
 public record CommandPage(String scope, String function, String example, List<Method> methods) {
     /** A way to call the command: what it does, and its arguments with their meaning. */
-    record Usage(String description, List<String> arguments, List<String> meanings) {}
+    public record Usage(String description, List<String> arguments, List<String> meanings) {}
 
     /** Reads the page of a command from the class of its service. */
     public static CommandPage of(String scope, String function, String example, Class<?> service) {
@@ -37,8 +37,21 @@ public record CommandPage(String scope, String function, String example, List<Me
         return new CommandPage(scope, function, example, methods);
     }
 
+    /** The page of a command that this class of the shell declares. */
+    public static CommandPage of(Command command, Class<?> owner) {
+        String[] name = command.name().split(":", 2);
+        return of(name[0], name[1], command.example(), owner);
+    }
+
+    /** The page of a command that this method of a plugin declares. */
+    public static CommandPage of(ShellCommand command, Method method) {
+        String[] name = command.name().split(":", 2);
+        String example = command.example().isEmpty() ? command.name() : command.example();
+        return new CommandPage(name[0], name[1], example, List.of(method));
+    }
+
     /** Its forms, one for each method, the simplest first. */
-    List<Usage> usages() {
+    public List<Usage> usages() {
         return methods.stream()
                 .map(CommandPage::usage)
                 .sorted(Comparator.comparingInt((Usage usage) -> usage.arguments.size()))
@@ -70,13 +83,22 @@ public record CommandPage(String scope, String function, String example, List<Me
     }
 
     /** The name to type. */
-    String name() {
+    public String name() {
         return scope + ":" + function;
     }
 
     /** What the command does, by its simplest form; empty if its author does not say. */
-    String description() {
+    public String description() {
         return methods.isEmpty() ? "" : usages().get(0).description;
+    }
+
+    /** Its {@link Command#details}; empty if it has none. */
+    public String details() {
+        return methods.stream()
+                .filter(method -> method.isAnnotationPresent(Command.class))
+                .map(method -> method.getAnnotation(Command.class).details())
+                .findFirst()
+                .orElse("");
     }
 
     /** A method called {@code _new} serves the function {@code new}, which Java does not allow as a name. */

@@ -24,11 +24,7 @@ public record DeclaredCommand(Object owner, CommandPage page) implements Functio
     public static Stream<DeclaredCommand> of(Object owner) {
         return Arrays.stream(owner.getClass().getMethods())
                 .flatMap(method -> Stream.ofNullable(method.getAnnotation(Command.class)))
-                .map(command -> {
-                    String[] name = command.name().split(":", 2);
-                    CommandPage page = CommandPage.of(name[0], name[1], command.example(), owner.getClass());
-                    return new DeclaredCommand(owner, page);
-                });
+                .map(command -> new DeclaredCommand(owner, CommandPage.of(command, owner.getClass())));
     }
 
     /** The service properties by which Gogo finds it. */

@@ -52,7 +52,7 @@ public final class OutputOptions {
     }
 
     /** The help for those that a command takes. */
-    static List<String> help(CommandPage page) {
+    public static List<String> help(CommandPage page) {
         List<String> lines = new ArrayList<>();
         if (page.mayReturn(Table.class)) {
             lines.addAll(List.of(FORMAT, SORT, TOP));

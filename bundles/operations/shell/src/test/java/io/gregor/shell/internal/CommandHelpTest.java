@@ -16,6 +16,9 @@ class CommandHelpTest {
             return "";
         }
 
+        @Command(name = "sample:show", example = "sample:show", details = "One line.\nAnother.")
+        public void show() {}
+
         public void lb(int level) {}
     }
 
@@ -46,6 +49,12 @@ class CommandHelpTest {
                               [STRING...]: what to look for
                           example: sample:list a""");
         assertThat(help.details("felix:lb", new CommandNames(List.of()))).contains("felix:lb INT");
+    }
+
+    @Test
+    void endsWithTheDetailsOfACommand() {
+        assertThat(CommandHelp.text(CommandPage.of("sample", "show", "sample:show", Samples.class)))
+                .endsWith("example: sample:show\n\n  One line.\n  Another.");
     }
 
     @Test

@@ -55,9 +55,7 @@ record ProvidedCommand(
     }
 
     CommandPage page() {
-        String[] name = name().split(":", 2);
-        String example = declared().example();
-        return new CommandPage(name[0], name[1], example.isEmpty() ? name() : example, List.of(method));
+        return CommandPage.of(declared(), method);
     }
 
     /** Runs it for the console. */
