@@ -11,20 +11,22 @@ import io.gregor.itest.SharedNode;
 import io.gregor.itest.shell.ShellPage.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The node has the commands, the options and the JSON names that {@code docs/reference/shell.md} promises. */
+/** The node has the commands, the options and the JSON names that {@code docs/reference/commands.md} promises. */
 @Quick
 class ShellJsonIT {
     /** The commands of Felix and Gogo, and {@code gregor:help}, have no entries. */
@@ -40,59 +42,70 @@ class ShellJsonIT {
             "reassignment:list",
             "transaction:list");
 
+    private static final Set<String> NEED_ANOTHER_RELEASE = Set.of("update:apply", "update:undo");
+
     private static GregorProcess node;
+    private static JsonShell shell;
 
     @BeforeAll
     static void start() {
         node = SharedNode.borrow();
+        shell = new JsonShell(node);
     }
 
     @Test
     void everyCommandPrintsItsDocumentedNames() throws Exception {
-        json("topic:create json");
-        json("topic:write json v");
+        shell.json("topic:create json --set retention.ms=86400000");
+        shell.json("topic:write json v");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
             admin.alterConsumerGroupOffsets("json", Map.of(new TopicPartition("json", 0), new OffsetAndMetadata(0)))
                     .all()
                     .get();
         }
-        JsonNode change = json("config:set max.connections.per.ip=999");
-        json("plugin:try " + GregorProcess.DISTRIBUTION.toRealPath().resolve("examples/example-echo.jar"));
-        Map<String, String> calls = new HashMap<>(Map.of(
-                "change:show",
-                "change:show " + change.get("change"),
-                "config:reload",
-                "config:reload --dry-run",
-                "config:show KEY",
-                "config:show log.dirs",
-                "config:set",
-                "config:set max.connections.per.ip=998 --dry-run",
-                "plugin:show",
-                "plugin:show io.gregor.example-echo",
-                "replica:show",
-                "replica:show json-0",
-                "topic:create",
-                "topic:create other --dry-run",
-                "topic:settings",
-                "topic:settings json",
-                "topic:write",
-                "topic:write json v",
-                "topic:read",
-                "topic:read json"));
-        calls.put("topic:partitions", "topic:partitions json");
-        try {
-            for (JsonObject object : ShellPage.read().jsonObjects()) {
-                if (!EMPTY.contains(object.command())) {
-                    String call = calls.getOrDefault(object.command(), object.command());
-                    await().atMost(Duration.ofSeconds(30))
-                            .pollDelay(Duration.ZERO)
-                            .untilAsserted(() -> assertThat(names(json(call), object.path()))
-                                    .as("%s %s", object.command(), object.path())
-                                    .containsExactlyInAnyOrderElementsOf(object.names()));
+        JsonNode change = shell.json("config:set max.connections.per.ip=999");
+        shell.json("plugin:try " + GregorProcess.DISTRIBUTION.toRealPath().resolve("examples/example-echo.jar"));
+        shell.json("listener:add JSON 127.0.0.1:0 --protocol PLAINTEXT");
+        Map<String, String> calls = new HashMap<>(Map.of("config:show KEY", "config:show log.dirs"));
+        Stream.of(
+                        "change:show " + change.get("change"),
+                        "change:undo --dry-run " + change.get("change"),
+                        "config:reload --dry-run",
+                        "config:set max.connections.per.ip=998 --dry-run",
+                        "config:unset max.connections.per.ip --dry-run",
+                        "group:members json-member",
+                        "group:offsets json",
+                        "group:reset json latest --dry-run",
+                        "handlers:threads 7 --stepwise --dry-run",
+                        "listener:add OTHER 127.0.0.1:0 --protocol PLAINTEXT --dry-run",
+                        "listener:remove JSON --dry-run",
+                        "listener:set JSON max.connections=9 --dry-run",
+                        "plugin:show io.gregor.example-echo",
+                        "processors:set 5 --stepwise --dry-run",
+                        "replica:show json-0",
+                        "topic:create other --dry-run",
+                        "topic:partitions json",
+                        "topic:read json",
+                        "topic:set json retention.ms=1 --dry-run",
+                        "topic:settings json",
+                        "topic:unset json retention.ms --dry-run",
+                        "topic:write json v")
+                .forEach(call -> calls.put(call.split(" ", 2)[0], call));
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", node.bootstrap(), "group.id", "json-member", "group.protocol", "consumer");
+        try (var member = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            member.subscribe(List.of("json"));
+            await().pollInSameThread().atMost(Duration.ofSeconds(30)).until(() -> {
+                member.poll(Duration.ofMillis(100));
+                return !member.assignment().isEmpty();
+            });
+            for (JsonObject object : ShellPage.ofTheNode().jsonObjects()) {
+                if (!EMPTY.contains(object.command()) && !NEED_ANOTHER_RELEASE.contains(object.command())) {
+                    shell.awaitNames(object, calls.getOrDefault(object.command(), object.command()));
                 }
             }
         } finally {
-            json("plugin:remove io.gregor.example-echo");
+            shell.json("plugin:remove io.gregor.example-echo");
+            shell.json("listener:remove JSON");
         }
     }
 
@@ -102,7 +115,7 @@ class ShellJsonIT {
                 .filteredOn(command -> command.matches(".*:(list|show)")
                         && node.shell("help " + command).output().contains("[-o json]"))
                 .hasSizeGreaterThan(20)
-                .isSubsetOf(ShellPage.read().jsonObjects().stream()
+                .isSubsetOf(ShellPage.ofTheNode().jsonObjects().stream()
                         .map(JsonObject::command)
                         .toList());
     }
@@ -121,7 +134,7 @@ class ShellJsonIT {
             }
         }
 
-        assertThat(ShellPage.read().options()).containsExactlyInAnyOrderEntriesOf(options);
+        assertThat(ShellPage.ofTheNode().options()).containsExactlyInAnyOrderEntriesOf(options);
     }
 
     @Test
@@ -147,27 +160,5 @@ class ShellJsonIT {
         } finally {
             watch.destroyForcibly();
         }
-    }
-
-    private static List<String> names(JsonNode document, List<String> path) {
-        JsonNode found = document.isArray() ? document.path(0) : document;
-        for (String name : path) {
-            found = found.path(name).isArray() ? found.path(name).path(0) : found.path(name);
-        }
-        List<String> names = new ArrayList<>();
-        found.fieldNames().forEachRemaining(names::add);
-        return names;
-    }
-
-    /** Progress and notes share the stream in this form of the socket's protocol. */
-    private static JsonNode json(String command) throws IOException {
-        GregorProcess.Finished reply = node.shell(command + " -o json");
-        assertThat(reply.status()).as(reply.output()).isZero();
-        return new ObjectMapper()
-                .readTree(reply.output()
-                        .strip()
-                        .lines()
-                        .reduce((earlier, last) -> last)
-                        .orElseThrow());
     }
 }

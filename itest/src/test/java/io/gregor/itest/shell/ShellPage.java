@@ -14,13 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The entries of {@code docs/reference/shell.md}: list items that begin with a command's usage. Immutable. */
-record ShellPage(String text) {
-    private static final String ENTRY = "(?m)^- `([a-z-]+:[a-z]+)([^`]*)`(.*(?:\n  .*)*)";
-    private static final String JSON = "JSON( with a key)?: `([^`]*)`";
-
-    /** The items of the list that says what {@code [OPTION...]} stands for. */
-    private static final String COMMON_OPTIONS = "`OPTION` is one of:\n((?:\n.+)+)";
+/** Some entries of {@code docs/reference/commands.md}, by the names of their commands. Immutable. */
+record ShellPage(Map<String, String> entries) {
+    private static final String JSON = "(?m)^- JSON(?: with `([^`]*)`)?: `([^`]*)`";
 
     /**
      * One object in a command's JSON.
@@ -29,8 +25,21 @@ record ShellPage(String text) {
      */
     record JsonObject(String command, List<String> path, List<String> names) {}
 
-    static ShellPage read() throws IOException {
-        return new ShellPage(Files.readString(Path.of("../docs/reference/shell.md")));
+    static ShellPage ofTheNode() throws IOException {
+        return read(false);
+    }
+
+    static ShellPage ofShippedPlugins() throws IOException {
+        return read(true);
+    }
+
+    private static ShellPage read(boolean isOfPlugins) throws IOException {
+        Map<String, String> entries = new TreeMap<>();
+        Stream.of(Files.readString(Path.of("../docs/reference/commands.md")).split("\n## "))
+                .skip(1)
+                .filter(entry -> entry.contains("\n- Plugin: ") == isOfPlugins)
+                .forEach(entry -> entries.put(entry.substring(0, entry.indexOf('\n')), entry));
+        return new ShellPage(entries);
     }
 
     static Set<String> optionsIn(String usage) {
@@ -39,19 +48,18 @@ record ShellPage(String text) {
 
     /** The options of each command. */
     Map<String, Set<String>> options() {
-        String common = find(COMMON_OPTIONS, text).findFirst().orElseThrow().group(1);
         Map<String, Set<String>> options = new TreeMap<>();
-        find(ENTRY, text)
-                .forEach(entry ->
-                        options.put(entry.group(1), optionsIn(entry.group(2).replace("[OPTION...]", common))));
+        entries.forEach((command, entry) -> options.put(
+                command,
+                optionsIn(entry.lines().filter(line -> line.startsWith("    ")).collect(Collectors.joining(" ")))));
         return options;
     }
 
-    /** The objects of all entries. The JSON "with a key" belongs to the command followed by {@code KEY}. */
+    /** The objects of all entries. The JSON "with KEY" belongs to the command followed by {@code KEY}. */
     List<JsonObject> jsonObjects() {
         List<JsonObject> objects = new ArrayList<>();
-        find(ENTRY, text).forEach(entry -> find(JSON, entry.group(3)).forEach(json -> {
-            String command = entry.group(1) + (json.group(1) == null ? "" : " KEY");
+        entries.forEach((name, entry) -> find(JSON, entry).forEach(json -> {
+            String command = name + (json.group(1) == null ? "" : " " + json.group(1));
             Iterator<String> words =
                     find("\\w+\\{?|}", json.group(2)).map(MatchResult::group).iterator();
             readObject(command, List.of(), words, objects);

@@ -22,10 +22,10 @@ final class DocumentedNames {
         try {
             List<String> names = new ArrayList<>();
             new ObjectMapper().readTree(Json.of(table)).get(0).fieldNames().forEachRemaining(names::add);
-            Matcher entry = Pattern.compile("(?m)^- `" + command + "[ `].*(?:\n  .*)*?\n  JSON: `([^`]*)`")
-                    .matcher(Files.readString(Path.of("../../../docs/reference/shell.md")));
+            Matcher entry = Pattern.compile("(?m)^## " + command + "(?:\n(?!## ).*)*?\n- JSON: `([^`]*)`")
+                    .matcher(Files.readString(Path.of("../../../docs/reference/commands.md")));
             assertThat(entry.find())
-                    .as("an entry with JSON for %s in docs/reference/shell.md", command)
+                    .as("an entry with JSON for %s in docs/reference/commands.md", command)
                     .isTrue();
             assertThat(entry.group(1).split("\\s+")).containsExactlyInAnyOrderElementsOf(names);
         } catch (IOException fault) {

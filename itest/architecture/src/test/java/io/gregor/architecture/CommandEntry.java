@@ -1,0 +1,148 @@
+package io.gregor.architecture;
+
+import io.gregor.api.shell.Rows;
+import io.gregor.api.shell.ShellCommand;
+import io.gregor.console.internal.access.AllowedCommand;
+import io.gregor.console.internal.access.Need;
+import io.gregor.shared.shell.JsonNames;
+import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandPage;
+import io.gregor.shell.internal.CommandPage.Usage;
+import io.gregor.shell.internal.OutputOptions;
+import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.Table;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The help page of one command as Markdown. Immutable.
+ *
+ * @param plugin the shipped plugin that has the command; empty if the node has it
+ */
+record CommandEntry(CommandPage page, String plugin) {
+    private static final int USAGE_COLUMNS = 120;
+
+    /** Empty unless the method declares a command. */
+    static Optional<CommandEntry> of(Method method, String plugin) {
+        ShellCommand provided = method.getAnnotation(ShellCommand.class);
+        if (provided != null) {
+            return Optional.of(new CommandEntry(CommandPage.of(provided, method), plugin));
+        }
+        return Optional.ofNullable(method.getAnnotation(Command.class))
+                .map(command -> new CommandEntry(CommandPage.of(command, method.getDeclaringClass()), plugin));
+    }
+
+    String name() {
+        return page.name();
+    }
+
+    boolean lacksJsonNames() {
+        return List.of(Table.class, Output.class, Rows.class, Map.class).contains(method().getReturnType())
+                && !method().isAnnotationPresent(JsonNames.class);
+    }
+
+    String indexRow() {
+        return "| [`%s`](#%s) | %s | %s |\n"
+                .formatted(name(), name().replace(":", ""), markdown(page.description()), plugin);
+    }
+
+    String section() {
+        List<String> blocks = new ArrayList<>(List.of("## " + name()));
+        for (Usage usage : page.usages()) {
+            String purpose = markdown(usage.description());
+            blocks.add(Character.toUpperCase(purpose.charAt(0)) + purpose.substring(1) + ".");
+            blocks.add(synopsis(usage));
+            blocks.add(arguments(usage));
+        }
+        blocks.add(page.details().replaceAll("docs/([\\w/-]+\\.md)(#[\\w-]+)?", "[$1](../$1$2)"));
+        blocks.add("Example: `" + page.example() + "`");
+        blocks.add(String.join("\n", items()));
+        blocks.removeIf(String::isEmpty);
+        return "\n" + String.join("\n\n", blocks) + "\n";
+    }
+
+    private String synopsis(Usage usage) {
+        StringBuilder text = new StringBuilder("    " + name());
+        for (String argument : usage.arguments()) {
+            boolean fits = text.length() - text.lastIndexOf("\n") + argument.length() <= USAGE_COLUMNS;
+            text.append(fits ? " " : "\n        ").append(argument);
+        }
+        return text.toString();
+    }
+
+    private static String arguments(Usage usage) {
+        StringBuilder rows = new StringBuilder();
+        for (int i = 0; i < usage.arguments().size(); i++) {
+            String form = usage.arguments().get(i).replaceAll("[\\[\\]]|\\.{3}", "");
+            rows.append(
+                    "\n| `%s` | %s |".formatted(form, markdown(usage.meanings().get(i))));
+        }
+        return rows.isEmpty() ? "" : "| argument | meaning |\n|---|---|" + rows;
+    }
+
+    private List<String> items() {
+        List<String> items = new ArrayList<>();
+        if (!plugin.isEmpty()) {
+            items.add("- Plugin: [" + plugin + "](../plugins/" + plugin + ".md)");
+        }
+        items.add("- Console: " + console().orElse("not available"));
+        List<String> output = OutputOptions.help(page);
+        if (!output.isEmpty()) {
+            items.add("- Output options: " + spans(output.stream().map(line -> line.replaceAll("^\\[|]: .*", ""))));
+            JsonNames json = method().getAnnotation(JsonNames.class);
+            items.addAll(
+                    json == null
+                            ? List.of("- JSON: only `message`")
+                            : Stream.of(json.value())
+                                    .map(CommandEntry::jsonItem)
+                                    .toList());
+        }
+        return items;
+    }
+
+    private static String jsonItem(String names) {
+        String[] parts = names.split(": ", 2);
+        return parts.length == 1 ? "- JSON: `" + names + "`" : "- JSON with `" + parts[0] + "`: `" + parts[1] + "`";
+    }
+
+    private Optional<String> console() {
+        ShellCommand provided = method().getAnnotation(ShellCommand.class);
+        if (provided == null) {
+            return AllowedCommand.ALL.stream()
+                    .filter(allowed -> allowed.name().equals(name()))
+                    .findFirst()
+                    .map(allowed -> allowed.need().text() + refusedOptions(allowed));
+        }
+        return switch (provided.console()) {
+            case NONE -> Optional.empty();
+            case LOGIN -> Optional.of("a login, and [rights on the topic](shell.md#commands-in-the-console)");
+            default -> Optional.of(Need.valueOf(provided.console().name()).text());
+        };
+    }
+
+    private String refusedOptions(AllowedCommand allowed) {
+        String refused = spans(page.usages().get(0).arguments().stream()
+                .filter(form -> form.startsWith("[--"))
+                .map(form -> form.substring(1).split("[ \\]]", 2)[0])
+                .filter(option -> !allowed.options().contains(option)));
+        return refused.isEmpty() ? "" : "; the console refuses " + refused;
+    }
+
+    private Method method() {
+        return page.methods().get(0);
+    }
+
+    private static String spans(Stream<String> texts) {
+        return texts.map(text -> "`" + text + "`").collect(Collectors.joining(", "));
+    }
+
+    /** Escapes a line of help, which is plain text. */
+    private static String markdown(String help) {
+        return help.replaceAll("[\\\\|*<\\[`]", "\\\\$0");
+    }
+}

@@ -1,0 +1,60 @@
+package io.gregor.itest.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.shell.ShellPage.JsonObject;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of the shipped plugins print the JSON names that {@code docs/reference/commands.md} promises. */
+class ShippedPluginsJsonIT {
+    private static final Map<String, String> ARGUMENTS = Map.of(
+            "cluster:balance", " --dry-run",
+            "contract:show", " json",
+            "contract:test", " json",
+            "node:demote", " 1 --dry-run",
+            "topic:replicas", " json 1 --dry-run");
+
+    @Test
+    void everyCommandPrintsItsDocumentedNames(@TempDir Path home) throws Exception {
+        try (GregorProcess node = GregorProcess.start(home)) {
+            JsonShell shell = new JsonShell(node);
+            for (String plugin : List.of("balance", "contracts", "faults", "guardrails", "transforms")) {
+                shell.json("plugin:enable " + plugin);
+            }
+            shell.json("topic:create json");
+            shell.json("contract:set json --rule 'value.amount > 0'");
+            shell.json("transform:set json cards --mask card --on write");
+            shell.json("guardrail:set durable acks-all");
+            shell.json("fault:set slow delay=1s --client nobody");
+            breakEachRule(node);
+
+            List<JsonObject> objects = ShellPage.ofShippedPlugins().jsonObjects();
+            assertThat(objects).isNotEmpty();
+            for (JsonObject object : objects) {
+                if (!needsASecondBroker(object)) {
+                    shell.awaitNames(object, object.command() + ARGUMENTS.getOrDefault(object.command(), ""));
+                }
+            }
+        }
+    }
+
+    private static boolean needsASecondBroker(JsonObject object) {
+        return object.command().equals("node:decommission") || object.path().equals(List.of("moves"));
+    }
+
+    private static void breakEachRule(GregorProcess node) throws Exception {
+        Map<String, Object> settings = Map.of("bootstrap.servers", node.bootstrap(), "acks", "1");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("json", "{\"amount\":0,\"card\":\"1\"}"))
+                    .get();
+        }
+    }
+}
