@@ -29,7 +29,7 @@
       <groupId>io.gregor</groupId>
       <artifactId>internal-api</artifactId>
     </dependency>
-    <!-- Not for its classes: it is built after all bundles, and its build makes the distribution. -->
+    <!-- Brings all bundles, and its build makes the distribution. -->
     <dependency>
       <groupId>io.gregor</groupId>
       <artifactId>launcher</artifactId>
@@ -37,7 +37,7 @@
       <scope>test</scope>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
+          <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>

@@ -78,7 +78,7 @@ public final class CertificateCommands implements CommandSet {
             details =
                     """
                     The node reads the stores even if their files have not changed. See
-                    docs/operate/tls.md#renewing-certificates.""")
+                    docs/operate/tls.md#renew-a-certificate.""")
     @Descriptor("reloads a listener's key store and trust store; keeps the previous ones if that fails")
     @Arguments("LISTENER: its name in certificate:list")
     public Details reload(CommandSession session, ParsedArguments words) {

@@ -31,7 +31,8 @@ public final class LogCommands implements CommandSet {
     @Command(
             name = "log:level",
             example = "log:level kafka.request.logger DEBUG",
-            details = "With `LEVEL`, the JSON has only `message`. See docs/operate/change-settings.md#log-levels.")
+            details =
+                    "With `LEVEL`, the JSON has only `message`. See docs/operate/change-settings.md#change-a-log-level.")
     @Descriptor("shows log levels, or sets the level of one logger until the process ends")
     @Arguments({
         "[LOGGER]: its name; without LEVEL, a substring of the names to show",

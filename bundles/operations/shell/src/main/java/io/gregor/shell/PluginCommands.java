@@ -94,7 +94,7 @@ public final class PluginCommands implements CommandSet {
     @Command(
             name = "plugin:enable",
             example = "plugin:enable contracts --cluster",
-            details = "See docs/operate/plugins.md#in-the-box.")
+            details = "See docs/operate/plugins.md#enable-a-shipped-plugin.")
     @Descriptor("enables a plugin that comes with Gregor, or updates it to the version of the running release")
     @Arguments({SHIPPED, ON_ALL, RolloutCommands.SKIP, "[--dry-run]: checks the change without applying it"})
     public Details enable(CommandSession session, ParsedArguments words) {
@@ -209,7 +209,7 @@ public final class PluginCommands implements CommandSet {
     @Command(
             name = "plugin:try",
             example = "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m",
-            details = "See docs/operate/plugins.md#trials.")
+            details = "See docs/operate/plugins.md#try-a-plugin-on-some-connections.")
     @Descriptor("puts a jar on trial for a share of the connections; the node removes it if it exceeds a limit")
     @Arguments({
         "FILE: the jar, with its absolute path on the node's machine",

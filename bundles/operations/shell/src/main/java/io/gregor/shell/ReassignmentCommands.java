@@ -22,7 +22,7 @@ public final class ReassignmentCommands implements CommandSet {
     @Command(
             name = "reassignment:list",
             example = "reassignment:list topic=orders",
-            details = "See docs/operate/replicas.md#moving-replicas.")
+            details = "See docs/operate/replicas.md#moving-partitions-between-brokers.")
     @Descriptor("lists the cluster's reassignments with their progress, rate, time left, and what limits them")
     @JsonNames("topic partition from to broker progressPercent sizeBytes bytesPerSecond leftMs cause"
             + " causeObserved why remedy")

@@ -39,7 +39,7 @@ public final class ReplicaCommands implements CommandSet {
             details =
                     """
                     A `?` marks a cause that the node has inferred but not observed; in JSON, `causeObserved` is then
-                    false. See docs/operate/replicas.md#what-to-look-at.""")
+                    false. See docs/operate/replicas.md#finding-out-why-a-replica-is-out-of-sync.""")
     @Descriptor("lists the cluster's partitions with leader and ISR, and why a replica is out of sync")
     @Arguments({
         Table.FILTERS,
@@ -69,7 +69,7 @@ public final class ReplicaCommands implements CommandSet {
     @Command(
             name = "replica:verify",
             example = "replica:verify orders-0",
-            details = "See docs/operate/recover.md#damaged-logs.")
+            details = "See docs/operate/recover.md#handling-a-damaged-segment.")
     @Descriptor("checks every batch in this broker's logs; the broker repairs damage from another replica")
     @Arguments("[PARTITION]: the topic, a hyphen and the number of the partition; without it, all on this broker")
     @JsonNames("topic partition sizeBytes result offsets")
