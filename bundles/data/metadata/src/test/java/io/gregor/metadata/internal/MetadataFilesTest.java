@@ -37,6 +37,7 @@ class MetadataFilesTest {
                 .run();
         folder = directory.resolve("__cluster_metadata-0");
         snapshot = folder.resolve("00000000000000000000-0000000000.checkpoint");
+        assertThat(snapshot.toFile().setWritable(true)).isTrue(); // Kafka makes it read-only
         files = new MetadataFiles(folder);
         files.check();
         files.checkBootstrap();
