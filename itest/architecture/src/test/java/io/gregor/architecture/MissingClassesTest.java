@@ -7,8 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,7 +37,7 @@ class MissingClassesTest {
     void bundlesLackOnlyTheListedClasses() {
         List<Missing> missing = new ArrayList<>();
         for (PackagedJar bundle : BUNDLES) {
-            missing.addAll(missingIn(bundle));
+            missing.addAll(missingIn(bundle, bundle.classes().keySet()));
         }
 
         Findings findings = new Findings();
@@ -70,19 +72,19 @@ class MissingClassesTest {
         PackagedJar whole = PackagedJar.read(MavenModule.named("contracts").jar());
         Set<String> imports = new HashSet<>(whole.imports());
         imports.remove("com.fasterxml.jackson.annotation");
+        PackagedJar broken = new PackagedJar(whole.file(), whole.classes(), imports, whole.exports());
 
-        assertThat(missingIn(new PackagedJar(whole.file(), whole.classes(), imports, whole.exports())))
-                .contains(new Missing(
-                        "contracts",
-                        "com.fasterxml.jackson.annotation.PropertyAccessor",
-                        "org.apache.avro.util.internal.JacksonUtils"));
+        assertThat(missingIn(broken, Set.of("org.apache.avro.util.internal.JacksonUtils")))
+                .map(Missing::named)
+                .contains("com.fasterxml.jackson.annotation.PropertyAccessor");
     }
 
-    private static List<Missing> missingIn(PackagedJar bundle) {
+    private static List<Missing> missingIn(PackagedJar bundle, Set<String> users) {
         String name = bundle.name();
-        return bundle.classes().keySet().stream()
+        Map<String, Boolean> loadable = new HashMap<>();
+        return users.stream()
                 .flatMap(user -> bundle.namedBy(user).stream()
-                        .filter(named -> !canLoad(bundle, named))
+                        .filter(named -> !loadable.computeIfAbsent(named, type -> canLoad(bundle, type)))
                         .map(named -> new Missing(name, named, user)))
                 .toList();
     }

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Thread pools and queues are resized without a dropped connection or a failed request. */
-@Quick
 class ThreadsChangeUnderLoadIT {
     private static final int BUSY = 64;
     private static final String HANDLERS = "data-plane-kafka-request-handler-";
@@ -50,6 +49,7 @@ class ThreadsChangeUnderLoadIT {
         node.awaitProcessors("PLAINTEXT", 3);
     }
 
+    @Quick
     @Test
     void networkThreadsOfAllListenersGrowAndShrink() throws Exception {
         try (Load load = Load.start(node.port(), BUSY, 50);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * The bundle that serves Produce and Fetch is replaced repeatedly under load. No connection is dropped, no request
  * fails, and no previous bundle stays installed.
  */
-@Quick
 class HandlersAreSwappedUnderLoadIT {
     private static final int BUSY = 64;
     /** The number of swaps per test; {@code -Dgregor.it.swaps=20} raises it. */
@@ -40,6 +39,7 @@ class HandlersAreSwappedUnderLoadIT {
         Load.createTopics(node);
     }
 
+    @Quick
     @Test
     void replacedInPlace() throws Exception {
         RebuiltBundle plugin = RebuiltBundle.of("handlers-data", OWN, 10);

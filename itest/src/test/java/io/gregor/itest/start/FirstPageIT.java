@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gregor.itest.GregorProcess;
-import io.gregor.itest.Quick;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the {@code bash} blocks of docs/start.md in one shell. Each must print the lines of the {@code text} block that
  * follows it, in that order; an ellipsis stands for any text. Owned by the test thread.
  */
-@Quick
 class FirstPageIT {
     private static final Path ROOT = Path.of("..");
     private static final Pattern STEP = Pattern.compile("(?ms)^```bash\n(.*?)^```\n(?:\n```text\n(.*?)^```)?");
