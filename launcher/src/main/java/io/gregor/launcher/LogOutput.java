@@ -1,5 +1,7 @@
 package io.gregor.launcher;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
@@ -54,6 +56,11 @@ record LogOutput(boolean isJson, boolean isConsoleOnly) {
                 }
             }
             for (Appender<ILoggingEvent> appender : appenders(logger)) {
+                // It would write to System.out, which the shell redirects into the output of a running command.
+                if (appender instanceof ConsoleAppender<ILoggingEvent> standard
+                        && standard.getTarget().equals("System.out")) {
+                    standard.setOutputStream(neverClosed(console));
+                }
                 if (isJson && appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
                     stream.setEncoder(json(context));
                 }
@@ -76,18 +83,22 @@ record LogOutput(boolean isJson, boolean isConsoleOnly) {
         return appenders;
     }
 
-    /** Not a ConsoleAppender: that writes to {@code System.out}, which the shell redirects while a command runs. */
-    private static Appender<ILoggingEvent> onConsole(FileAppender<ILoggingEvent> file, PrintStream console) {
-        OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>() {
+    /** Logback closes an appender's stream when it reads its configuration again. */
+    private static PrintStream neverClosed(PrintStream console) {
+        return new PrintStream(console, false, UTF_8) {
             @Override
-            protected void closeOutputStream() {
-                console.flush();
+            public void close() {
+                flush();
             }
         };
+    }
+
+    private static Appender<ILoggingEvent> onConsole(FileAppender<ILoggingEvent> file, PrintStream console) {
+        OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
         appender.setContext(file.getContext());
         appender.setName(file.getName());
         appender.setEncoder(file.getEncoder());
-        appender.setOutputStream(console);
+        appender.setOutputStream(neverClosed(console));
         file.getCopyOfAttachedFiltersList().forEach(appender::addFilter);
         appender.start();
         return appender;

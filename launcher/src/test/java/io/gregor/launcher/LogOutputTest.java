@@ -67,6 +67,24 @@ class LogOutputTest {
     }
 
     @Test
+    void aConsoleAppenderWritesToTheProcessWhereverSystemOutLeads() throws Exception {
+        start(Map.of());
+        for (String level : new String[] {"INFO", "DEBUG"}) {
+            Path file = write(level);
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replace("FileAppender", "ConsoleAppender")
+                            .replaceAll("<file>.*", ""));
+            assertThat(reload.get()).startsWith("logging reloaded");
+
+            logger.info("level={}", level);
+        }
+
+        assertThat(console.toString(UTF_8).lines()).containsExactly("INFO level=INFO", "INFO level=DEBUG");
+    }
+
+    @Test
     void anUnchangedFileLeavesTheLevelsOfTheShell() throws Exception {
         start(Map.of());
         logger.setLevel(Level.TRACE);
