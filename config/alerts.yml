@@ -48,6 +48,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires within 14 days. Run certificate:list there."
+      - alert: GregorSettingNotApplied
+        expr: kafka_server_gregor_node_not_applied_config_count > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not applied a stored setting, so a listener may be missing. Run config:show there."
       - alert: GregorPluginBroken
         expr: gregor_plugin_state{state="broken"}
         for: 1m
