@@ -9,6 +9,7 @@ import io.gregor.dispatch.internal.filter.FilterKind;
 import io.gregor.dispatch.internal.filter.FilterRegistry;
 import io.gregor.dispatch.internal.filter.FilterWaits;
 import io.gregor.dispatch.internal.filter.FilterWatchdog;
+import io.gregor.dispatch.internal.filter.ResponseRoom;
 import io.gregor.dispatch.internal.handler.ApiTableBuilder;
 import io.gregor.dispatch.internal.handler.BoundHandler;
 import io.gregor.dispatch.internal.handler.HandlerBundles;
@@ -42,6 +43,7 @@ final class BenchedDispatch {
                 servingStates::of,
                 watchdog,
                 new FilterWaits((delayMs, work) -> {}, () -> 0, 0),
+                new ResponseRoom(() -> 0, 0),
                 new FilterBeans(beans, "benchmark"));
         HandlerWaitPolicy waitPolicy = new HandlerWaitPolicy(servingStates, System::nanoTime, () -> false, 0);
         handlers = new HandlerRegistry(

@@ -1,6 +1,7 @@
 package io.gregor.internal.dispatch;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
@@ -18,6 +19,9 @@ public interface RecordFilters {
         /** The filters by the topics' settings in this image; null if no topic has or needs one. */
         @Nullable
         RecordFilters recordFilters(MetadataImage image);
+
+        /** Runs work after a pause that keeps a consumer from spinning which gets no further. Any thread. */
+        void afterBackoff(Runnable work);
     }
 
     /**
@@ -50,11 +54,6 @@ public interface RecordFilters {
     /** Whether the records of a topic in the image must pass {@link #filter}. */
     boolean covers(String topic);
 
-    /** Whether fetched records must pass {@link #filter} anyway, because they begin with a batch that a filter has emptied. */
-    default boolean needsBridge(String topic, Records fetched) {
-        return false;
-    }
-
     /** Whether a processor may run the topic's filters. */
     boolean areBrief(String topic);
 
@@ -63,10 +62,15 @@ public interface RecordFilters {
 
     /**
      * Runs the filters. Call it in the handler's call or in {@code Request.later}, where {@code done} then runs too. It
-     * gets the partitions in the same order. Filtered reads may end at an earlier batch.
+     * gets the partitions in the same order. Filtered reads may end earlier, or be empty.
      */
     void filter(List<Batches> partitions, Consumer<List<Batches>> done);
 
-    /** Runs work after a pause that keeps a refused consumer from spinning. Any thread. */
-    void afterBackoff(Runnable work);
+    /** Like {@link #filter}, with the first offsets that a consumer wants. It can then get a large batch in parts. */
+    default void filterFrom(Map<TopicPartition, Long> offsets, List<Batches> partitions, Consumer<List<Batches>> done) {
+        filter(partitions, done);
+    }
+
+    /** Lets go of filtered records by this brief work, once the response is written or dropped. Call it before responding. */
+    default void afterResponse(Runnable work) {}
 }

@@ -9,6 +9,7 @@ import io.gregor.internal.replication.Replicas.KnownLeader;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +21,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -120,6 +126,30 @@ class FetchHandlerTest {
     private static Errors error(FetchResponseData response, int topic) {
         return Errors.forCode(
                 response.responses().get(topic).partitions().get(0).errorCode());
+    }
+
+    @Test
+    void emptyBatchIsBridgedWithoutAnyFilterForAClientThatWouldSpinOnIt() {
+        ByteBuffer stored = ByteBuffer.allocate(1_000);
+        DefaultRecordBatch.writeEmptyHeader(
+                stored, (byte) 2, -1, (short) -1, -1, 0, 1, 0, TimestampType.CREATE_TIME, 5, false, false);
+        stored.put(MemoryRecords.withRecords(2L, Compression.NONE, new SimpleRecord(new byte[1]))
+                .buffer());
+        records = MemoryRecords.readableRecords(stored.flip());
+        assertThat(sent(11)).isSameAs(records);
+
+        records = records.slice(0, records.sizeInBytes() - 1);
+
+        assertThat(sent(11).batches())
+                .singleElement()
+                .matches(batch -> batch.isControlBatch() && batch.lastOffset() == 1);
+        assertThat(sent(4).batches()).extracting(RecordBatch::lastOffset).containsExactly(-1L, 1L);
+    }
+
+    private Records sent(int version) {
+        FetchResponseData response = handle(request(version, FetchMetadata.LEGACY, partition("t")));
+        return FetchResponse.recordsOrFail(
+                response.responses().get(0).partitions().get(0));
     }
 
     @Test

@@ -110,6 +110,11 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     }
 
     @Override
+    public void afterBackoff(CallbackRequest callback) {
+        registry.filters().afterBackoff(() -> later(callback));
+    }
+
+    @Override
     public void handle(DispatchedRequest request) {
         handle(request, nowNs());
     }

@@ -55,6 +55,7 @@ final class BeanMetrics {
             "AnswerNs",
             "BusyNs",
             "Calls",
+            "Disconnects",
             "Errors",
             "Failures",
             "Faults",

@@ -58,6 +58,7 @@ class FilterWatchdogModelTest {
                 any -> ServingState.LIVE,
                 watchdog,
                 new FilterWaits((delayMs, work) -> {}, () -> 0, 0),
+                new ResponseRoom(() -> 0, 0),
                 new FilterBeans(NO_BEANS, "broker"));
 
         /** How many threads have gone on with the request. */

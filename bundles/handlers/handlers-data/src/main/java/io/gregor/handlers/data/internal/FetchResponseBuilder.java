@@ -2,12 +2,17 @@ package io.gregor.handlers.data.internal;
 
 import io.gregor.internal.replication.Replicas.KnownLeader;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchResponseData.LeaderIdAndEpoch;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.server.FetchContext;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
@@ -24,10 +29,15 @@ public final class FetchResponseBuilder {
     /** The first version whose responses name the current leader. */
     private static final short LEADERS = 16;
 
+    /** Kafka's session moves a partition to its end only if it sees records. These are never sent. */
+    private static final MemoryRecords PLACEHOLDER = MemoryRecords.readableRecords(ByteBuffer.allocate(1));
+
     private final short version;
     private final FetchContext session;
     private final LeaderEndpoints leaders;
     private final LinkedHashMap<TopicIdPartition, PartitionData> refused = new LinkedHashMap<>();
+    private final List<TopicIdPartition> moved = new ArrayList<>();
+    private boolean prefersRecords;
 
     /** The session decides which partitions have changed and belong in the response. */
     public FetchResponseBuilder(short version, FetchContext session, LeaderEndpoints leaders) {
@@ -41,6 +51,16 @@ public final class FetchResponseBuilder {
         refused.put(partition, FetchResponse.partitionResponse(partition, known(error)));
     }
 
+    /** Gives the other partitions of the session their turn before one whose records were read and then refused. */
+    void moveToEnd(TopicIdPartition partition) {
+        moved.add(partition);
+    }
+
+    /** If the response has any records, shows the partitions of an unavailable filter as empty, without an error. */
+    void preferRecordsToRetries() {
+        prefersRecords = true;
+    }
+
     /** Returns the response data of all partitions. {@code read} has the same order as {@code requested}. */
     public LinkedHashMap<TopicIdPartition, PartitionData> partitions(
             List<PartitionFetch> requested, List<FetchPartitionData> read) {
@@ -50,6 +70,11 @@ public final class FetchResponseBuilder {
             partitions.put(partition, partitionData(partition, read.get(i)));
         }
         partitions.putAll(refused);
+        if (prefersRecords && read.stream().anyMatch(one -> one.records.sizeInBytes() > 0)) {
+            partitions.values().stream()
+                    .filter(one -> one.errorCode() == Errors.REPLICA_NOT_AVAILABLE.code())
+                    .forEach(one -> one.setErrorCode(Errors.NONE.code()));
+        }
         return partitions;
     }
 
@@ -60,7 +85,17 @@ public final class FetchResponseBuilder {
 
     /** Builds the response with these partitions and updates the session. Only clients get the leaders' endpoints. */
     public FetchResponse response(LinkedHashMap<TopicIdPartition, PartitionData> partitions, boolean isFollower) {
-        return session.updateAndGenerateResponseData(partitions, isFollower ? List.of() : leaders.nodes());
+        fillMoved(partitions, PLACEHOLDER);
+        FetchResponse response =
+                session.updateAndGenerateResponseData(partitions, isFollower ? List.of() : leaders.nodes());
+        fillMoved(partitions, MemoryRecords.EMPTY);
+        return response;
+    }
+
+    private void fillMoved(Map<TopicIdPartition, PartitionData> partitions, MemoryRecords records) {
+        for (TopicIdPartition partition : moved) {
+            Objects.requireNonNull(partitions.get(partition)).setRecords(records);
+        }
     }
 
     /** Builds the empty response for a throttled client, without updating the session. */

@@ -7,6 +7,7 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.share.SharePartitions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
@@ -72,14 +73,23 @@ public final class FilteredShareFetch {
         List<Batches> batches = acquired.stream()
                 .map(one -> batches(one.getKey().topicPartition(), one.getValue()))
                 .toList();
-        request.later(() -> filters.filter(batches, results -> {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        acquired.forEach(one -> one.getValue()
+                .acquiredRecords()
+                .forEach(range -> offsets.merge(one.getKey().topicPartition(), range.firstOffset(), Math::min)));
+        request.later(() -> filters.filterFrom(offsets, batches, results -> {
+            // The purgatory keeps a completed fetch, and its partitions, until the next purge.
+            filters.afterResponse(() -> acquired.forEach(one -> one.getValue().setRecords(MemoryRecords.EMPTY)));
             for (int i = 0; i < results.size(); i++) {
                 if (!results.get(i).equals(batches.get(i)) || results.get(i).refusal() != null) {
                     apply(acquired.get(i).getKey(), acquired.get(i).getValue(), results.get(i));
                 }
             }
-            if (!results.isEmpty() && results.stream().allMatch(one -> one.refusal() != null)) {
-                filters.afterBackoff(done);
+            if (!results.isEmpty()
+                    && results.stream()
+                            .allMatch(one ->
+                                    one.refusal() != null || one.records().sizeInBytes() == 0)) {
+                RecordFiltering.afterBackoff(request, done);
             } else {
                 done.run();
             }

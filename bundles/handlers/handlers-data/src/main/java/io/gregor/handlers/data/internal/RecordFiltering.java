@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the record filters of a request. Immutable. */
 public final class RecordFiltering {
-    /** Filtered records are copied to the heap, so a fetch with such a topic reads no more than this, or one batch. */
+    /** The filters take about this much of one fetch, so more would be acquired or read from the remote tier in vain. */
     public static final int MAX_FETCH_BYTES = 4 * 1024 * 1024;
 
     private RecordFiltering() {}
@@ -30,6 +30,15 @@ public final class RecordFiltering {
         }
         Map<String, Map<String, String>> configs = PluginTopicConfigs.byTopic(metadata.image());
         return configs.isEmpty() ? null : new Unreachable(configs);
+    }
+
+    /** Runs work after a pause that keeps a consumer from spinning, or at once for a wrapped request. */
+    static void afterBackoff(Request request, Runnable work) {
+        if (request instanceof RecordFilters.Source source) {
+            source.afterBackoff(work);
+        } else {
+            work.run();
+        }
     }
 
     /** Refuses records that were read just before their topic, and its guard with it, left the metadata. */
@@ -69,11 +78,6 @@ public final class RecordFiltering {
                             ? new Batches(one.partition(), one.records(), one.aborted(), refusal)
                             : one)
                     .toList());
-        }
-
-        @Override
-        public void afterBackoff(Runnable work) {
-            work.run();
         }
     }
 }

@@ -12,13 +12,16 @@ import javax.management.MBeanInfo;
 import org.apache.kafka.common.utils.internals.Sanitizer;
 import org.jspecify.annotations.Nullable;
 
-/** The MBeans {@code io.gregor:type=Filter,name=…,role=…}, one for each name of a filter. Shared: any thread. */
+/** The MBeans {@code io.gregor:type=Filter,name=…,role=…}, one for each name of a filter, and that of the {@link ResponseRoom}. Shared: any thread. */
 public final class FilterBeans {
     private final Beans beans;
     private final String role;
 
     @GuardedBy("this")
     private final Set<String> shown = new HashSet<>();
+
+    @GuardedBy("this")
+    private boolean isRoomShown;
 
     public FilterBeans(Beans beans, String role) {
         this.beans = beans;
@@ -38,6 +41,14 @@ public final class FilterBeans {
             if (shown.add(name)) {
                 beans.add(objectName(name), new FilterBean(name, rows));
             }
+        }
+    }
+
+    /** Registers the MBean of filtered responses, unless it is there. */
+    synchronized void showRoom(ResponseRoom room) {
+        if (!isRoomShown) {
+            isRoomShown = true;
+            beans.add("io.gregor:type=FilteredResponses,role=" + role, new RoomBean(room));
         }
     }
 
@@ -89,6 +100,36 @@ public final class FilterBeans {
                 case "Faults" -> row.faults();
                 case "MeanTimeNs" -> row.meanNs();
                 case "AllocatedBytes" -> row.allocatedBytes();
+                default -> null;
+            };
+        }
+    }
+
+    /** Shared: any thread. */
+    private static final class RoomBean extends ReadOnlyBean {
+        private static final MBeanInfo INFO = info(
+                RoomBean.class,
+                List.of(
+                        attribute("HeldBytes", long.class),
+                        attribute("LimitBytes", long.class),
+                        attribute("Refusals", long.class),
+                        attribute("Disconnects", long.class)));
+
+        private final ResponseRoom room;
+
+        RoomBean(ResponseRoom room) {
+            super(INFO);
+            this.room = room;
+        }
+
+        @Override
+        protected Function<String, @Nullable Object> read() {
+            ResponseRoom.Usage usage = room.usage();
+            return attribute -> switch (attribute) {
+                case "HeldBytes" -> usage.heldBytes();
+                case "LimitBytes" -> usage.limitBytes();
+                case "Refusals" -> usage.refusals();
+                case "Disconnects" -> usage.disconnects();
                 default -> null;
             };
         }

@@ -60,6 +60,7 @@ final class FilterCall implements Suspendable {
     private @Nullable Thread caller;
     private boolean hasWaited;
     private long firstWaitNs;
+    private long heldBytes;
 
     FilterCall(BoundFilter filter, DispatchedRequest request, FilterRegistry registry, Owner owner) {
         this.filter = filter;
@@ -130,8 +131,9 @@ final class FilterCall implements Suspendable {
         if (leftNs <= 0) {
             return unanswered(awaited);
         }
+        heldBytes = owner.heldBytes();
         filter.beginWait();
-        if (registry.waits().add(this, awaited.result(), nowNs + leftNs, owner.heldBytes())) {
+        if (registry.waits().add(this, awaited.result(), nowNs + leftNs, heldBytes)) {
             return Outcome.SUSPENDED;
         }
         filter.endWait();
@@ -140,6 +142,7 @@ final class FilterCall implements Suspendable {
 
     /** Continues after {@link Owner#wake}. Handler thread. */
     Outcome resume() {
+        registry.waits().release(this, heldBytes);
         Suspension<?> ended = take();
         try {
             if (hasValue(ended.result())) {

@@ -31,10 +31,16 @@ public final class FilterRegistry {
     /** Suspended requests may hold this fraction of the heap. */
     private static final int HEAP_DIVISOR = 8;
 
+    /** Filtered responses may hold this fraction of the heap. */
+    private static final int RESPONSES_DIVISOR = 10;
+
+    private static final long BACKOFF_MS = 200;
+
     private final BoundFilter.Source source;
     private final Function<ServiceReference<?>, ServingState> servingStates;
     private final FilterWatchdog watchdog;
     private final FilterWaits waits;
+    private final ResponseRoom room;
     private final MissingFilters missing;
     private final FilterBeans beans;
     private final FilterAccounts accounts = new FilterAccounts();
@@ -55,11 +61,13 @@ public final class FilterRegistry {
             Function<ServiceReference<?>, ServingState> servingStates,
             FilterWatchdog watchdog,
             FilterWaits waits,
+            ResponseRoom room,
             FilterBeans beans) {
         this.source = source;
         this.servingStates = servingStates;
         this.watchdog = watchdog;
         this.waits = waits;
+        this.room = room;
         this.missing = new MissingFilters(watchdog.clockNs());
         this.beans = beans;
     }
@@ -77,7 +85,9 @@ public final class FilterRegistry {
         FilterWaits waits = new FilterWaits(timer, clock, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
         FilterWatchdog watchdog =
                 new FilterWatchdog("gregor-filter-watch-" + name, threads, clock, AllocatedBytes::ofThisThread);
-        return new FilterRegistry(source, servingStates, watchdog, waits, new FilterBeans(new Beans(config), name));
+        ResponseRoom room = new ResponseRoom(clock, Runtime.getRuntime().maxMemory() / RESPONSES_DIVISOR);
+        return new FilterRegistry(
+                source, servingStates, watchdog, waits, room, new FilterBeans(new Beans(config), name));
     }
 
     /** Sets the work that the changing thread runs when the set of filters in use changes. */
@@ -96,6 +106,15 @@ public final class FilterRegistry {
 
     FilterWaits waits() {
         return waits;
+    }
+
+    ResponseRoom room() {
+        return room;
+    }
+
+    /** Runs brief work on the timer's thread, after a pause that keeps a consumer from spinning. */
+    public void afterBackoff(Runnable work) {
+        waits.timer().after(BACKOFF_MS, work);
     }
 
     MissingFilters missing() {
@@ -247,6 +266,9 @@ public final class FilterRegistry {
         watchdog.shortestLimitNs(
                 bound.stream().mapToLong(BoundFilter::limitNs).min().orElse(FilterWatchdog.NO_LIMIT));
         beans.show(bound.stream().map(BoundFilter::name).distinct().toList(), this::row);
+        if (bound.stream().anyMatch(filter -> filter.settings().kind() == FilterKind.RECORDS)) {
+            beans.showRoom(room);
+        }
     }
 
     /** Resets the circuit breakers of the filters with this name. Returns false if none could be reset. */

@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.internal.node.EngineThread;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,11 +21,15 @@ public final class FilterWaits {
     /** A drain or an update waits this long for a result, which may depend on a request that the update holds. */
     static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Each filter may hold this fraction of the limit in any case, so that one whose service hangs stalls no other. */
+    private static final int RESERVE_DIVISOR = 16;
+
     private final Timer timer;
     private final LongSupplier clockNs;
     private final long limitBytes;
     private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
     private final AtomicLong heldBytes = new AtomicLong();
+    private final Map<BoundFilter, Long> heldByFilter = new ConcurrentHashMap<>();
     private final AtomicBoolean isTicking = new AtomicBoolean();
 
     /** Runs work later, on one thread. */
@@ -57,15 +62,28 @@ public final class FilterWaits {
     /** Wakes the call once, when its result is there or its wait is over. Returns false if there is no room for it. */
     boolean add(FilterCall call, CompletableFuture<?> result, long deadlineNs, long bytes) {
         long before = heldBytes.getAndAdd(bytes);
-        if (before >= limitBytes) {
-            heldBytes.addAndGet(-bytes);
+        long ownBefore = count(call.filter(), bytes) - bytes;
+        if (before >= limitBytes && ownBefore >= limitBytes / RESERVE_DIVISOR) {
+            release(call, bytes);
             return false;
         }
-        Wait wait = new Wait(call, deadlineNs, bytes);
+        Wait wait = new Wait(call, deadlineNs);
         waits.add(wait);
         var unused = result.whenComplete((value, fault) -> wait.end());
         keepTicking();
         return true;
+    }
+
+    /** Call it when a thread continues the call. A woken call keeps its heap while it waits for that thread. */
+    void release(FilterCall call, long bytes) {
+        heldBytes.addAndGet(-bytes);
+        count(call.filter(), -bytes);
+    }
+
+    private long count(BoundFilter filter, long bytes) {
+        long held = heldByFilter.merge(filter, bytes, Long::sum);
+        heldByFilter.remove(filter, 0L);
+        return held;
     }
 
     private void keepTicking() {
@@ -87,15 +105,13 @@ public final class FilterWaits {
     /** A result that never comes keeps this object, which therefore lets go of the request when it ends. */
     private final class Wait {
         private final AtomicReference<@Nullable FilterCall> call;
-        private final long bytes;
 
         /** Owned by the timer thread. */
         private long deadlineNs;
 
-        Wait(FilterCall call, long deadlineNs, long bytes) {
+        Wait(FilterCall call, long deadlineNs) {
             this.call = new AtomicReference<>(call);
             this.deadlineNs = deadlineNs;
-            this.bytes = bytes;
         }
 
         void check(long nowNs) {
@@ -111,7 +127,6 @@ public final class FilterWaits {
             FilterCall waiting = call.getAndSet(null);
             if (waiting != null) {
                 waits.remove(this);
-                heldBytes.addAndGet(-bytes);
                 waiting.wake();
             }
         }

@@ -3,6 +3,7 @@ package io.gregor.dispatch.internal.filter;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.dispatch.internal.filter.FilterCall.Outcome;
 import io.gregor.dispatch.internal.records.DecodedBatches;
+import io.gregor.dispatch.internal.records.FetchedBatches;
 import io.gregor.dispatch.internal.records.RecordsView;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
@@ -34,9 +34,6 @@ final class PartitionExecution implements FilterCall.Owner {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PartitionExecution.class);
 
-    /** The version of kafka-python before 2.0.3, which shows a control record to the application. */
-    private static final short OLDEST_FETCH = 4;
-
     private final RecordExecution execution;
     private final DispatchedRequest request;
     private final String topic;
@@ -44,7 +41,9 @@ final class PartitionExecution implements FilterCall.Owner {
     private RequestRecordFilters filters;
     private Batches batches;
     private @Nullable DecodedBatches decoded;
+    private @Nullable FetchedBatches fetched;
     private @Nullable Running running;
+    private boolean isPostponed;
     private boolean isLost;
 
     private record Running(FilterCall call, RecordsView view, DecodedBatches records) {}
@@ -59,11 +58,21 @@ final class PartitionExecution implements FilterCall.Owner {
 
     /** The result, once the partition has finished. */
     Batches batches() {
-        return batches;
+        return isPostponed ? new Batches(batches.partition(), MemoryRecords.EMPTY, List.of(), null) : batches;
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    /** Whether it has finished unread, because the fetch had its fill. It may then proceed once more. */
+    boolean isPostponed() {
+        return isPostponed;
     }
 
     /** Starts, or continues after a wait or a lost thread. Never throws. */
     Progress proceed() {
+        isPostponed = false;
         try {
             return batches.refusal() == null ? runFilters() : Progress.FINISHED;
         } catch (RecordValidationException refused) {
@@ -113,7 +122,14 @@ final class PartitionExecution implements FilterCall.Owner {
         if (!(filter.inService(request.apiKey()) instanceof RecordFilter object)) {
             return filter.isUsed() ? bypass(filter, "is out") : restart();
         }
-        if (!filters.isCalled(filter) || decoded().visible().isEmpty()) {
+        if (!filters.isCalled(filter)) {
+            return pass(filter);
+        }
+        if (!filters.isWrite() && fetched == null && execution.budget().isSpent()) {
+            isPostponed = true;
+            return Progress.FINISHED;
+        }
+        if (decoded().visible().isEmpty()) {
             return pass(filter);
         }
         FilterCall call = new FilterCall(filter, request, filters.registry(), this);
@@ -169,6 +185,7 @@ final class PartitionExecution implements FilterCall.Owner {
     /** Begins again with the original records, because a new version may divide its work differently among its filters. */
     private @Nullable Progress restart() {
         decoded = null;
+        fetched = null;
         running = null;
         passed.clear();
         filters = filters.current();
@@ -176,21 +193,23 @@ final class PartitionExecution implements FilterCall.Owner {
     }
 
     private DecodedBatches decoded() {
-        if (decoded == null) {
-            long leftBytes = execution.readableBytes();
-            decoded = filters.isWrite()
-                    ? DecodedBatches.written(batches.records())
-                    : DecodedBatches.fetched(
-                            leftBytes > 0 ? batches.records() : MemoryRecords.EMPTY, batches.aborted(), leftBytes);
-            execution.decoded(decoded.heapBytes());
+        if (filters.isWrite()) {
+            decoded = decoded == null ? DecodedBatches.written(batches.records()) : decoded;
+            return decoded;
         }
-        return decoded;
+        fetched = fetched == null ? execution.budget().decode(batches) : fetched;
+        return fetched.decoded();
     }
 
-    private Progress finish() {
-        if (decoded != null || filters.needsBridge(topic, batches.records())) {
-            boolean isOldest = request.apiKey() == ApiKeys.FETCH.id && request.apiVersion() <= OLDEST_FETCH;
-            end(decoded().encode(!isOldest), null);
+    private @Nullable Progress finish() {
+        if (decoded != null) {
+            end(decoded.encode(), null);
+        } else if (fetched != null) {
+            if (execution.budget().nextPart(fetched)) {
+                passed.clear();
+                return null;
+            }
+            end(execution.budget().send(fetched), null);
         }
         return Progress.FINISHED;
     }
@@ -209,6 +228,7 @@ final class PartitionExecution implements FilterCall.Owner {
                 refusal,
                 refusal == null && decoded != null && decoded.hasGaps());
         decoded = null;
+        fetched = null;
         running = null;
     }
 
@@ -245,6 +265,6 @@ final class PartitionExecution implements FilterCall.Owner {
 
     @Override
     public long heldBytes() {
-        return decoded().heapBytes();
+        return fetched == null ? decoded().heapBytes() : fetched.heapBytes();
     }
 }

@@ -4,11 +4,17 @@ import io.gregor.dispatch.internal.filter.PartitionExecution.Progress;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the partitions of one request through their record filters. Their waits overlap, but one thread at a time works
@@ -16,33 +22,44 @@ import java.util.function.Consumer;
  * see {@code wake}.
  */
 final class RecordExecution {
-    /** A fetch ends with the batch that brings its decoded records to this size. */
-    static final long READ_LIMIT_BYTES = 8 * 1024 * 1024;
-
     private final DispatchedRequest request;
 
     private final Consumer<List<Batches>> done;
     private final List<PartitionExecution> partitions = new ArrayList<>();
     private final Queue<PartitionExecution> ready = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unworked = new AtomicInteger();
+
+    /** Null for a write. */
+    private final @Nullable ReadBudget budget;
+
     private int unfinished;
-    private long decodedBytes;
+    private boolean isSecondRound;
 
     /** Whether the records are in a processor's buffer, which it reuses when the handler returns. */
     private boolean isLent;
 
-    RecordExecution(RequestRecordFilters filters, List<Batches> records, Consumer<List<Batches>> done) {
+    RecordExecution(
+            RequestRecordFilters filters,
+            List<Batches> records,
+            Map<TopicPartition, Long> offsets,
+            Consumer<List<Batches>> done) {
         this.request = filters.request();
-
+        this.budget = filters.isWrite()
+                ? null
+                : new ReadBudget(request, filters.registry().room(), offsets);
         this.done = done;
         this.isLent = filters.isWrite() && request.response().isInline();
         records.forEach(batches -> partitions.add(new PartitionExecution(this, filters, batches)));
     }
 
     void start() {
-        unfinished = partitions.size();
+        run(partitions);
+    }
+
+    private void run(List<PartitionExecution> round) {
+        unfinished = round.size();
         unworked.set(unfinished);
-        ready.addAll(partitions);
+        ready.addAll(round);
         work();
     }
 
@@ -69,9 +86,35 @@ final class RecordExecution {
                 return;
             }
         }
+        finish();
+    }
+
+    private void finish() {
+        List<PartitionExecution> displaced = budget == null || isSecondRound ? List.of() : displaced();
+        if (!displaced.isEmpty()) {
+            isSecondRound = true;
+            budget().renew();
+            run(displaced);
+            return;
+        }
         List<Batches> results = new ArrayList<>(partitions.size());
         partitions.forEach(partition -> results.add(partition.batches()));
         done.accept(results);
+    }
+
+    /** The partitions of other topics that got nothing, if refused ones have used up the budget. */
+    private List<PartitionExecution> displaced() {
+        Set<String> refused = new HashSet<>();
+        for (PartitionExecution partition : partitions) {
+            if (partition.batches().refusal() != null) {
+                refused.add(partition.topic());
+            }
+        }
+        return refused.isEmpty()
+                ? List.of()
+                : partitions.stream()
+                        .filter(one -> one.isPostponed() && !refused.contains(one.topic()))
+                        .toList();
     }
 
     /** The wait of a partition is over. Any thread. */
@@ -91,12 +134,8 @@ final class RecordExecution {
         return isLent;
     }
 
-    /** How much more a fetch may decode. */
-    long readableBytes() {
-        return READ_LIMIT_BYTES - decodedBytes;
-    }
-
-    void decoded(long bytes) {
-        decodedBytes += bytes;
+    /** Only for a read. */
+    ReadBudget budget() {
+        return Objects.requireNonNull(budget);
     }
 }

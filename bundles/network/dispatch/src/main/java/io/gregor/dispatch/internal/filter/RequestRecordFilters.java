@@ -7,15 +7,11 @@ import io.gregor.dispatch.internal.request.RequestNotes;
 import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RecordFilters.Batches;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.function.Consumer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 record RequestRecordFilters(
         DispatchedRequest request, RequestContext client, FilterRegistry registry, FilteredTopics topics)
         implements RecordFilters {
-    private static final long BACKOFF_MS = 200;
-
     boolean isWrite() {
         return request.apiKey() == ApiKeys.PRODUCE.id;
     }
@@ -86,23 +80,6 @@ record RequestRecordFilters(
         return !of(topic).isEmpty() || closure(topic) != null;
     }
 
-    /** kafkajs spins on a response of empty batches, and kafka-python 2.0.2 throws. Neither tells its software. */
-    @Override
-    public boolean needsBridge(String topic, Records fetched) {
-        if (request.apiKey() != ApiKeys.FETCH.id
-                || fetched.sizeInBytes() == 0
-                || topics.of(topic).stages().isEmpty()
-                || !client.clientInformation.equals(ClientInformation.EMPTY)) {
-            return false;
-        }
-        try {
-            Iterator<? extends RecordBatch> batches = fetched.batches().iterator();
-            return batches.hasNext() && Objects.equals(batches.next().countOrNull(), 0);
-        } catch (KafkaException foundWhenItIsSent) {
-            return false;
-        }
-    }
-
     @Override
     public boolean areBrief(String topic) {
         for (BoundFilter filter : of(topic)) {
@@ -123,11 +100,16 @@ record RequestRecordFilters(
 
     @Override
     public void filter(List<Batches> partitions, Consumer<List<Batches>> done) {
-        new RecordExecution(this, partitions, done).start();
+        filterFrom(Map.of(), partitions, done);
     }
 
     @Override
-    public void afterBackoff(Runnable work) {
-        registry.waits().timer().after(BACKOFF_MS, () -> request.later(work));
+    public void filterFrom(Map<TopicPartition, Long> offsets, List<Batches> partitions, Consumer<List<Batches>> done) {
+        new RecordExecution(this, partitions, offsets, done).start();
+    }
+
+    @Override
+    public void afterResponse(Runnable work) {
+        request.response().onCompleted(work);
     }
 }

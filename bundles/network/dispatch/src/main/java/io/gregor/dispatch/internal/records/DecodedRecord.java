@@ -142,6 +142,10 @@ public final class DecodedRecord implements FilteredRecord {
         isHiding = isHidden;
     }
 
+    Record original() {
+        return original;
+    }
+
     boolean isOf(DecodedBatches batches) {
         return owner == batches;
     }

@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,7 +168,8 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
             respond(request.toResponse(message));
             return;
         }
-        Send bytes = SendBuilder.buildResponseSend(request.responseHeader(), message, request.responseVersion());
+        ResponseHeader header = new ResponseHeader(request.context().correlationId(), request.responseHeaderVersion());
+        Send bytes = SendBuilder.buildResponseSend(header, message, request.responseVersion());
         request.response().claimUnlessFiltered();
         request.response().record(message);
         throttle(throttleTimeMs);
@@ -284,6 +286,11 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     @Override
     public void completed(long nowNs) {
         request.times().markCompleted(nowNs);
+        RequestNotes notes = request.notes();
+        if (notes != null && notes.onCompleted != null) {
+            send = null; // a purgatory may keep a completed request for long
+            notes.onCompleted.run();
+        }
         if (meter().isOn()) {
             meter().recordNetwork(request.subject(), request.times().responseSendNs());
         }

@@ -13,7 +13,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.server.quota.ClientQuotaType;
@@ -251,6 +250,11 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, R
     }
 
     @Override
+    public void afterBackoff(Runnable work) {
+        dispatcher.afterBackoff(new CallbackRequest(this, work));
+    }
+
+    @Override
     public void markForwarded() {
         response.markDecidedElsewhere();
     }
@@ -367,10 +371,6 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, R
                 closeConnection();
             }
         }
-    }
-
-    ResponseHeader responseHeader() {
-        return new ResponseHeader(context.correlationId(), responseHeaderVersion());
     }
 
     short responseHeaderVersion() {

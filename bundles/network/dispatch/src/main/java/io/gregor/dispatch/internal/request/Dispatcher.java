@@ -16,6 +16,9 @@ public interface Dispatcher {
     @Nullable
     RecordFilters recordFilters(DispatchedRequest request, MetadataImage image);
 
+    /** See {@link RecordFilters.Source}. */
+    void afterBackoff(CallbackRequest callback);
+
     /** Queues a callback for a handler thread. Abandons it if the request channel is closed. */
     void later(CallbackRequest callback);
 

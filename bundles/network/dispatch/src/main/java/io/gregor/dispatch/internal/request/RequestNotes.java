@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handed from thread to thread with the request. Data that few requests have: the bodies for the request log, the
- * cost of record conversion, and the topics that a failed filter has closed.
+ * cost of record conversion, the topics that a failed filter has closed, and the release of filtered records.
  */
 public final class RequestNotes {
     @Nullable
@@ -15,6 +15,9 @@ public final class RequestNotes {
 
     @Nullable
     JsonNode response;
+
+    @Nullable
+    Runnable onCompleted;
 
     private @Nullable Function<String, @Nullable String> closures;
     private long conversionNs;

@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.request;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -119,6 +120,27 @@ public final class ResponseState {
     public boolean isForced() {
         DispatchedRequest outermost = request.source().outermost();
         return outermost != null && outermost.source() instanceof ConnectionSource source && source.isForced();
+    }
+
+    /** Adds brief work for the moment when the response is written or dropped. Call it before the response. */
+    public void onCompleted(Runnable work) {
+        RequestNotes notes = Objects.requireNonNull(request.source().outermost(), "the request has no connection")
+                .ensureNotes();
+        Runnable earlier = notes.onCompleted;
+        notes.onCompleted = earlier == null
+                ? work
+                : () -> {
+                    earlier.run();
+                    work.run();
+                };
+    }
+
+    /** Closes the connection of a request that has its response, which is dropped if it is unwritten. Any thread. */
+    public void disconnect() {
+        DispatchedRequest outermost = request.source().outermost();
+        if (outermost != null && outermost.source() instanceof ConnectionSource source) {
+            source.connection().post(ThrottleEvent.DISCONNECT);
+        }
     }
 
     /** A request with response filters was claimed before the filters ran. */

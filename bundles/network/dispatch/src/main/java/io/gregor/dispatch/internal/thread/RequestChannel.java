@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shared: any thread; see {@code put}, {@code putCallback} and {@code take}. The queues between the processors and the
  * handler threads of one role. The request queue is bounded: when it is full, {@code put} blocks, which applies back
- * pressure. The callback queue is served first. It needs no limit, because each connection has one request in flight
- * with at most a few callbacks.
+ * pressure. The callback queue is served first, but lets a request through now and then, because filtered fetches can
+ * keep it full. It needs no limit, because each connection has one request in flight with at most a few callbacks.
  *
  * <p>Waking a thread is expensive, so the channel avoids it. Parked threads form a stack. The thread that parked last
  * has the warmest cache and is woken first. A woken thread is <em>expected</em> until it polls the channel. So is a
@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * thread polls, and wakes a successor for the remaining work unless its own work is brief.
  */
 public final class RequestChannel {
+    private static final int MAX_OVERTAKERS = 2;
+
     /** Another thread is woken when the backlog exceeds this number for each expected thread. */
     private static final int BACKLOG_PER_EXPECTED = 16;
 
@@ -42,6 +44,10 @@ public final class RequestChannel {
 
     @GuardedBy("lock")
     private final ArrayDeque<Work> callbacks = new ArrayDeque<>();
+
+    /** How many callbacks were taken before the first waiting request. */
+    @GuardedBy("lock")
+    private int overtakers;
 
     @GuardedBy("lock")
     private final ArrayList<HandlerParker> sleeping = new ArrayList<>();
@@ -274,10 +280,10 @@ public final class RequestChannel {
 
     @GuardedBy("lock")
     private @Nullable Work poll() {
-        Work callback = callbacks.pollFirst();
-        if (callback != null) {
-            return callback;
+        if (!callbacks.isEmpty() && (requests.isEmpty() || overtakers++ < MAX_OVERTAKERS)) {
+            return callbacks.pollFirst();
         }
+        overtakers = 0;
         Work request = requests.pollFirst();
         if (request != null && blockedPuts > 0 && requests.size() < capacity) {
             roomMade.signal();

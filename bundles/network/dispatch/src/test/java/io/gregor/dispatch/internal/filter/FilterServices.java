@@ -24,6 +24,7 @@ import org.osgi.framework.ServiceReference;
  */
 public final class FilterServices implements BoundFilter.Source {
     static final int WAIT_LIMIT_BYTES = 10_000;
+    static final int ROOM_BYTES = 16 << 20;
     private static final AtomicLong NUMBERS = new AtomicLong();
 
     final AtomicLong nowNs = new AtomicLong();
@@ -44,6 +45,7 @@ public final class FilterServices implements BoundFilter.Source {
                 servingStates::of,
                 watchdog,
                 new FilterWaits((delayMs, work) -> timed.add(work), nowNs::get, WAIT_LIMIT_BYTES),
+                new ResponseRoom(nowNs::get, ROOM_BYTES),
                 new FilterBeans(beans, "test"));
     }
 

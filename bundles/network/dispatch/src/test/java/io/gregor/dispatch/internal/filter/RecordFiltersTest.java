@@ -201,19 +201,12 @@ class RecordFiltersTest extends RecordFiltersFixture {
     }
 
     @Test
-    void emptiedBatchIsBridgedForAClientThatWouldSpinOnIt() {
+    void emptiedBatchKeepsItsOffsets() {
         add(onWrite(records -> records.forEach(records::drop)));
         assertThat(write("t")).containsExactly("");
         Batches emptied = results.remove(0);
         assertThat(emptied.hasGaps()).isTrue();
-        given.set(0, emptied);
-
-        node.take(Frames.of(ApiKeys.FETCH, 12, new FetchRequestData()));
-
-        assertThat(results.get(0).records().batches())
-                .singleElement()
-                .matches(batch -> batch.isControlBatch() && batch.lastOffset() == 1);
-        assertThat(filters.needsBridge("other", emptied.records())).isFalse();
+        assertThat(emptied.records().batches()).singleElement().matches(batch -> batch.lastOffset() == 1);
     }
 
     @Test
@@ -264,7 +257,7 @@ class RecordFiltersTest extends RecordFiltersFixture {
     @Test
     void fetchSendsNothingThatItHadNoRoomToFilter() {
         add(onBoth(records -> {}));
-        byte[] large = new byte[(int) RecordExecution.READ_LIMIT_BYTES];
+        byte[] large = new byte[(int) ReadBudget.LIMIT_BYTES];
         given.add(batches("t1", MemoryRecords.withRecords(Compression.gzip().build(), new SimpleRecord(large))));
         given.add(batches("t2", records()));
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.api.records.FilteredRecord;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,12 +22,15 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DecodedBatchesTest {
     private static final long PRODUCER = 9;
     private static final int LEADER_EPOCH = 4;
+    private static final FetchedBatches.Limits UNLIMITED = new FetchedBatches.Limits(Long.MAX_VALUE, Long.MAX_VALUE);
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)
@@ -49,7 +55,7 @@ class DecodedBatchesTest {
         second.removeHeaders("gone");
         decoded.commit();
 
-        RecordBatch batch = decoded.encode(true).firstBatch();
+        RecordBatch batch = decoded.encode().firstBatch();
         assertThat(List.of(
                         batch.compressionType(),
                         batch.producerId(),
@@ -72,7 +78,7 @@ class DecodedBatchesTest {
 
         decoded.commit();
 
-        assertThat(decoded.encode(true)).isSameAs(records);
+        assertThat(decoded.encode()).isSameAs(records);
         assertThat(decoded.visible().get(0).value().isReadOnly()).isTrue();
     }
 
@@ -85,10 +91,10 @@ class DecodedBatchesTest {
         decoded.visible().get(0).addHeader("seen", null);
         decoded.commit();
 
-        assertThatThrownBy(() -> decoded.encode(true)).isInstanceOf(CorruptRecordException.class);
+        assertThatThrownBy(() -> decoded.encode()).isInstanceOf(CorruptRecordException.class);
         assertThatThrownBy(() -> fetched(records)).isInstanceOf(CorruptRecordException.class);
         MemoryRecords sound = batch(CompressionType.NONE, 0, "b");
-        assertThat(fetched(joined(sound, records)).encode(true)).isEqualTo(sound);
+        assertThat(fetched(joined(sound, records)).result(true)).isEqualTo(sound);
     }
 
     @Test
@@ -111,15 +117,15 @@ class DecodedBatchesTest {
         "abcd, false, -1:marker 13:empty"
     })
     void responseStillShowsItsLastOffset(String hidden, boolean skipsControlBatches, String expected) {
-        DecodedBatches decoded =
+        FetchedBatches read =
                 fetched(joined(batch(CompressionType.GZIP, 10, "a", "b"), batch(CompressionType.NONE, 12, "c", "d")));
 
-        decoded.visible().stream()
+        read.decoded().visible().stream()
                 .filter(record -> hidden.contains(UTF_8.decode(record.value())))
-                .forEach(record -> decoded.own(record).hide());
-        decoded.commit();
+                .forEach(record -> read.decoded().own(record).hide());
+        read.decoded().commit();
 
-        assertThat(text(decoded.encode(skipsControlBatches))).isEqualTo(expected);
+        assertThat(text(read.result(skipsControlBatches))).isEqualTo(expected);
     }
 
     @Test
@@ -127,7 +133,7 @@ class DecodedBatchesTest {
         MemoryRecords first = batch(CompressionType.NONE, 0, "a");
         MemoryRecords both = joined(first, batch(CompressionType.NONE, 1, "secret"));
 
-        assertThat(fetched(both.slice(0, both.sizeInBytes() - 1)).encode(true)).isEqualTo(first);
+        assertThat(fetched(both.slice(0, both.sizeInBytes() - 1)).result(true)).isEqualTo(first);
     }
 
     @Test
@@ -137,17 +143,17 @@ class DecodedBatchesTest {
         MemoryRecords all =
                 joined(batch(CompressionType.NONE, 0, "aborted"), marker, batch(CompressionType.NONE, 2, "a"));
 
-        DecodedBatches decoded =
-                DecodedBatches.fetched(all, List.of(new AbortedTransaction().setProducerId(PRODUCER)), Long.MAX_VALUE);
+        FetchedBatches read =
+                new FetchedBatches(all, List.of(new AbortedTransaction().setProducerId(PRODUCER)), 0, UNLIMITED);
 
-        assertThat(decoded.visible()).hasSize(1);
-        assertThat(text(decoded.encode(true))).isEqualTo("1:marker 2:a");
+        assertThat(read.decoded().visible()).hasSize(1);
+        assertThat(text(read.result(true))).isEqualTo("1:marker 2:a");
     }
 
     @ParameterizedTest
     @ValueSource(bytes = {0, 1})
     void recordsOfTheOldFormatsCanBeHidden(byte magic) {
-        DecodedBatches decoded = fetched(MemoryRecords.withRecords(
+        FetchedBatches read = fetched(MemoryRecords.withRecords(
                 magic,
                 5,
                 Compression.gzip().build(),
@@ -155,17 +161,72 @@ class DecodedBatchesTest {
                 new SimpleRecord(1, Utils.utf8("a")),
                 new SimpleRecord(1, Utils.utf8("b"))));
 
-        decoded.own(decoded.visible().get(0)).hide();
-        decoded.commit();
+        read.decoded().own(read.decoded().visible().get(0)).hide();
+        read.decoded().commit();
 
-        assertThat(decoded.encode(true).records()).extracting(Record::offset).containsExactly(6L);
+        assertThat(read.result(true).records()).extracting(Record::offset).containsExactly(6L);
     }
 
-    private static DecodedBatches fetched(MemoryRecords records) {
-        return DecodedBatches.fetched(records, List.of(), Long.MAX_VALUE);
+    @ParameterizedTest
+    @CsvSource({
+        "10, -,  10:a 11:b 12:c 13:d 14:e",
+        "10, a,  11:b",
+        "10, b,  10:a 11:marker",
+        "10, c,  10:a 11:b 13:d",
+        "10, cd, 10:a 11:b 13:marker",
+        "10, e,  10:a 11:b 12:c 13:d 14:marker",
+        "11, a,  11:b 12:c",
+        "13, -,  13:d 14:e",
+        "15, -,  15:f"
+    })
+    void largeBatchIsReadInPartsUntilOneIsChanged(long offset, String hidden, String expected) {
+        for (CompressionType codec : CompressionType.values()) {
+            Records stored = joined(batch(codec, 10, "a", "b", "c", "d", "e"), batch(codec, 15, "f"));
+
+            assertThat(text(inPairs(stored, offset, hidden).result(true))).isEqualTo(expected);
+        }
     }
 
-    private static String text(MemoryRecords records) {
+    @Test
+    void readDoesNotEndAtOffsetZeroWhereKafkaPythonWouldStay() {
+        Records stored = joined(batch(CompressionType.NONE, 0, "a"), batch(CompressionType.NONE, 1, "b", "c", "d"));
+
+        assertThat(text(inPairs(stored, 0, "a").result(false))).isEqualTo("1:b");
+    }
+
+    @Test
+    void unchangedBatchLeavesFromItsFileEvenIfItIsLarge(@TempDir Path folder) throws IOException {
+        try (FileRecords file = FileRecords.open(folder.resolve("log").toFile())) {
+            file.append(batch(CompressionType.GZIP, 10, "a", "b", "c"));
+            file.append(batch(CompressionType.GZIP, 13, "unseen"));
+
+            Records sent = inPairs(file, 10, "-").result(true);
+
+            assertThat(sent).isInstanceOf(FileRecords.class);
+            assertThat(text(sent)).isEqualTo("10:a 11:b 12:c");
+        }
+    }
+
+    /** Filters with a heap for two records. */
+    private static FetchedBatches inPairs(Records stored, long offset, String hidden) {
+        var limits = new FetchedBatches.Limits(Long.MAX_VALUE, 2L * DecodedBatches.OBJECT_BYTES);
+        FetchedBatches read = new FetchedBatches(stored, List.of(), offset, limits);
+        do {
+            DecodedBatches part = read.decoded();
+            assertThat(part.visible()).hasSizeLessThanOrEqualTo(2);
+            part.visible().stream()
+                    .filter(record -> hidden.contains(UTF_8.decode(record.value())))
+                    .forEach(record -> part.own(record).hide());
+            part.commit();
+        } while (read.nextPart());
+        return read;
+    }
+
+    private static FetchedBatches fetched(MemoryRecords records) {
+        return new FetchedBatches(records, List.of(), 0, UNLIMITED);
+    }
+
+    private static String text(Records records) {
         List<String> parts = new ArrayList<>();
         for (RecordBatch batch : records.batches()) {
             batch.ensureValid();

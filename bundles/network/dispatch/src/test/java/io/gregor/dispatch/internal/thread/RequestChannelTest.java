@@ -51,6 +51,17 @@ class RequestChannelTest {
     }
 
     @Test
+    void backlogOfCallbacksDoesNotStarveRequests() {
+        List<String> done = new CopyOnWriteArrayList<>();
+        channel.put(new Task(false, () -> done.add("request")));
+        for (int i = 0; i < 3; i++) {
+            channel.putCallback(new Task(false, () -> done.add("callback")));
+        }
+        startTaker();
+        await().until(() -> done.equals(List.of("callback", "callback", "request", "callback")));
+    }
+
+    @Test
     void callbackIsTakenWhenTheChannelIsFull() {
         for (int i = 0; i < 4; i++) {
             channel.put(new Task(false, () -> {}));

@@ -1,0 +1,141 @@
+package io.gregor.dispatch.internal.filter;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.dispatch.internal.request.DispatchedRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The heap for records that filters have changed, from their encoding until their response is written. The fuller it
+ * is, the less a fetch gets, down to a size that a socket takes at once even if its client does not read. Shared: any
+ * thread.
+ */
+public final class ResponseRoom {
+    /** Below the default of {@code socket.send.buffer.bytes}. */
+    static final long SMALLEST_PORTION_BYTES = 64 * 1024;
+
+    /** A response that is unread for this long loses its connection, if another one finds no room. */
+    static final long PATIENCE_MS = 15_000;
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(ResponseRoom.class);
+    private static final int PORTIONS = 8;
+
+    private final LongSupplier clockNs;
+    private final long limitBytes;
+    private final Object lock = new Object();
+
+    @GuardedBy("lock")
+    private final Set<Lease> oldestFirst = new LinkedHashSet<>();
+
+    @GuardedBy("lock")
+    private long heldBytes;
+
+    @GuardedBy("lock")
+    private long refusals;
+
+    @GuardedBy("lock")
+    private long disconnects;
+
+    /** The values of the metrics. */
+    record Usage(long heldBytes, long limitBytes, long refusals, long disconnects) {}
+
+    public ResponseRoom(LongSupplier clockNs, long limitBytes) {
+        this.clockNs = clockNs;
+        this.limitBytes = limitBytes;
+    }
+
+    /** How much one response should take now. The last quarter of the room is left to the smallest portions. */
+    long portionBytes() {
+        synchronized (lock) {
+            return Math.max(SMALLEST_PORTION_BYTES, (limitBytes - limitBytes / 4 - heldBytes) / PORTIONS);
+        }
+    }
+
+    /** How much one thread may decode at a time, so that the default number of threads takes as much as the room. */
+    long decodableBytes() {
+        return limitBytes / PORTIONS;
+    }
+
+    Usage usage() {
+        synchronized (lock) {
+            return new Usage(heldBytes, limitBytes, refusals, disconnects);
+        }
+    }
+
+    /** An empty lease that ends with the request. Call it before the response. */
+    Lease lease(DispatchedRequest request) {
+        Lease lease = new Lease(request);
+        request.response().onCompleted(lease::end);
+        return lease;
+    }
+
+    private void disconnectUnread(long nowNs) {
+        List<Lease> unread = new ArrayList<>();
+        synchronized (lock) {
+            for (Lease lease : oldestFirst) {
+                if (nowNs - lease.sinceNs < TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
+                    break;
+                }
+                if (lease.request.response().isClaimed()) {
+                    unread.add(lease);
+                }
+            }
+            unread.forEach(oldestFirst::remove);
+            disconnects += unread.size();
+        }
+        for (Lease lease : unread) {
+            LOGGER.warn(
+                    "connection is closed, because it has not read its filtered records and other consumers need their heap: unreadMs={} limitBytes={} {}",
+                    TimeUnit.NANOSECONDS.toMillis(nowNs - lease.sinceNs),
+                    limitBytes,
+                    lease.request);
+            lease.request.response().disconnect();
+        }
+    }
+
+    /** What one response holds. Shared: any thread; it changes under the room's lock. */
+    final class Lease {
+        private final DispatchedRequest request;
+        private long bytes;
+        private long sinceNs;
+        private boolean hasEnded;
+
+        private Lease(DispatchedRequest request) {
+            this.request = request;
+        }
+
+        /** Returns false if there is no room. A huge record needs only half of the room, or it could never be read. */
+        boolean hold(long moreBytes) {
+            long nowNs = clockNs.getAsLong();
+            synchronized (lock) {
+                if (hasEnded) {
+                    return true;
+                }
+                if (heldBytes + Math.min(moreBytes, limitBytes / 2) <= limitBytes) {
+                    heldBytes += moreBytes;
+                    bytes += moreBytes;
+                    sinceNs = oldestFirst.add(this) ? nowNs : sinceNs;
+                    return true;
+                }
+                refusals++;
+            }
+            disconnectUnread(nowNs);
+            return false;
+        }
+
+        private void end() {
+            synchronized (lock) {
+                hasEnded = true;
+                heldBytes -= bytes;
+                bytes = 0;
+                oldestFirst.remove(this);
+            }
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package io.gregor.dispatch.internal.records;
+
+import io.gregor.shared.fetch.AbortedBatches;
+import io.gregor.shared.fetch.OffsetBridge;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.internal.FileRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
+
+/**
+ * Decodes as much of a partition's stored batches as the limits allow, and makes of it what the consumer gets. That has
+ * no record which the filters have not seen. A batch that exceeds the limits alone is read in parts. The methods throw
+ * the {@link ApiException} for the client. Handed from thread to thread with the request.
+ */
+public final class FetchedBatches {
+    /** Each part unpacks its batch from the beginning, so one fetch takes no more of them. */
+    private static final int MAX_PARTS = 32;
+
+    private final Records stored;
+    private final long fromOffset;
+    private final Limits limits;
+    private final List<Taken> taken = new ArrayList<>();
+    private MemoryRecords copy = MemoryRecords.EMPTY;
+    private DecodedBatches decoded = DecodedBatches.fetched();
+    private int startPosition;
+    private long recordBytes;
+    private long heapBytes;
+    private int parts = 1;
+
+    /**
+     * A read ends with the record that reaches one of these.
+     *
+     * @param recordBytes the size of the unpacked records
+     * @param heapBytes the same with their objects
+     */
+    public record Limits(long recordBytes, long heapBytes) {}
+
+    /** What the read has of one batch. */
+    private static final class Taken {
+        final RecordBatch batch;
+        final boolean isAborted;
+        final List<DecodedRecord> records = new ArrayList<>();
+
+        /** How many records before these have passed the filters unchanged, in earlier parts. */
+        int passed;
+
+        boolean lacksHead;
+        boolean lacksTail;
+
+        Taken(RecordBatch batch, boolean isAborted) {
+            this.batch = batch;
+            this.isAborted = isAborted;
+        }
+
+        boolean isWhole() {
+            return !isAborted && !lacksHead && !lacksTail;
+        }
+
+        long lastOffset() {
+            return lacksTail ? records.get(records.size() - 1).offset() : batch.lastOffset();
+        }
+
+        void addTo(List<RecordBatch> sent) {
+            List<DecodedRecord> kept =
+                    records.stream().filter(record -> !record.isHidden()).toList();
+            if (isWhole() && !isEmpty(batch) && records.stream().allMatch(DecodedRecord::isUntouched)) {
+                sent.add(batch);
+            } else if (passed > 0 || !kept.isEmpty()) {
+                sent.add(BatchWriter.fetched(batch, passed, kept).firstBatch());
+            }
+        }
+    }
+
+    /** Decodes the first part. Aborted batches are left out, because no filter sees them. */
+    public FetchedBatches(Records stored, List<AbortedTransaction> aborted, long fromOffset, Limits limits) {
+        this.stored = stored;
+        this.fromOffset = fromOffset;
+        this.limits = limits;
+        load();
+        decode(new AbortedBatches(aborted));
+    }
+
+    private static boolean isEmpty(RecordBatch batch) {
+        return Objects.equals(batch.countOrNull(), 0);
+    }
+
+    /** The offset that a read reaches whatever its limits. kafka-python 2.0.2 cannot pass a gap that ends at 0. */
+    private long neededOffset() {
+        return Math.max(1, fromOffset);
+    }
+
+    private void load() {
+        try {
+            long wantedBytes = Math.max(locate(), Math.min(limits.recordBytes(), limits.heapBytes()));
+            int bytes = (int) Math.min(wantedBytes, stored.sizeInBytes() - startPosition);
+            if (stored instanceof FileRecords file) {
+                ByteBuffer buffer = ByteBuffer.allocate(bytes);
+                file.readInto(buffer, startPosition);
+                copy = MemoryRecords.readableRecords(buffer);
+            } else {
+                copy = ((MemoryRecords) stored).slice(startPosition, bytes);
+            }
+        } catch (ApiException damaged) {
+            throw damaged;
+        } catch (IOException | KafkaException closedOrFailed) {
+            throw new KafkaStorageException("records could not be read for a filter", closedOrFailed);
+        }
+    }
+
+    /** Finds the start, and returns the size of the batches from there to the needed offset. */
+    private int locate() {
+        int bytes = 0;
+        for (RecordBatch batch : stored.batches()) {
+            if (batch.lastOffset() < fromOffset) {
+                startPosition += batch.sizeInBytes();
+            } else {
+                bytes += batch.sizeInBytes();
+            }
+            if (batch.lastOffset() >= neededOffset()) {
+                break;
+            }
+        }
+        return bytes;
+    }
+
+    private void decode(AbortedBatches aborted) {
+        try (BufferSupplier buffers = BufferSupplier.create()) {
+            for (RecordBatch batch : copy.batches()) {
+                boolean isNeeded = taken.isEmpty() || last().lastOffset() < neededOffset();
+                if (!isNeeded && isFull()) {
+                    return;
+                }
+                Taken next = new Taken(batch, aborted.isAborted(batch));
+                if (!next.isAborted && !batch.isControlBatch() && !isEmpty(batch)) {
+                    batch.ensureValid();
+                    decodeRecords(next, buffers);
+                }
+                if (isNeeded || !next.lacksTail) {
+                    heapBytes += DecodedBatches.OBJECT_BYTES;
+                    taken.add(next);
+                    decoded.add(batch, next.records);
+                }
+                if (next.lacksTail) {
+                    return;
+                }
+            }
+        } catch (RuntimeException fault) {
+            // A consumer gets the batches before it, and its next fetch shows the leader where the damage is.
+            if (taken.isEmpty()) {
+                throw DecodedBatches.unreadable(copy, fault);
+            }
+        }
+    }
+
+    /** Keeps the records before the consumer's offset while they fit, because only a whole batch needs no copy. */
+    private void decodeRecords(Taken into, BufferSupplier buffers) {
+        try (CloseableIterator<Record> each = into.batch.streamingIterator(buffers, DecodedBatches.BATCH_LIMIT_BYTES)) {
+            for (int i = 0; i < into.passed; i++) {
+                each.next();
+            }
+            while (each.hasNext() && !into.lacksTail) {
+                Record record = each.next();
+                if (!into.lacksHead || record.offset() >= fromOffset) {
+                    take(record, into, each.hasNext());
+                }
+            }
+        }
+    }
+
+    private void take(Record record, Taken into, boolean hasMore) {
+        into.records.add(new DecodedRecord(decoded, record, record.offset()));
+        count(record, 1);
+        if (hasMore && isFull() && into.records.get(0).offset() < fromOffset) {
+            into.lacksHead = true;
+            into.records.stream().filter(one -> one.offset() < fromOffset).forEach(one -> count(one.original(), -1));
+            into.records.removeIf(one -> one.offset() < fromOffset);
+        }
+        into.lacksTail = hasMore && isFull() && record.offset() >= neededOffset();
+    }
+
+    private void count(Record record, long sign) {
+        recordBytes += sign * record.sizeInBytes();
+        heapBytes += sign * DecodedBatches.heapBytesOf(record);
+    }
+
+    /** A later part is unlikely to be copied, so only the heap limits it. */
+    private boolean isFull() {
+        return heapBytes >= limits.heapBytes() || (parts == 1 && recordBytes >= limits.recordBytes());
+    }
+
+    private Taken last() {
+        return taken.get(taken.size() - 1);
+    }
+
+    /** The records of the present part, for the filters. */
+    public DecodedBatches decoded() {
+        return decoded;
+    }
+
+    /** Goes on to the next part of a large batch, if that batch may still leave as it is stored. */
+    public boolean nextPart() {
+        if (taken.isEmpty() || !last().lacksTail || last().lacksHead || decoded.isChanged() || parts == MAX_PARTS) {
+            return false;
+        }
+        Taken large = last();
+        large.passed += large.records.size();
+        large.records.clear();
+        large.lacksTail = false;
+        decoded = DecodedBatches.fetched();
+        heapBytes = 0;
+        parts++;
+        try {
+            decodeRecords(large, BufferSupplier.NO_CACHING);
+        } catch (RuntimeException fault) {
+            throw DecodedBatches.unreadable(copy, fault);
+        }
+        decoded.add(large.batch, large.records);
+        return true;
+    }
+
+    /** An estimate of the heap that the present part takes. */
+    public long heapBytes() {
+        return heapBytes + copy.sizeInBytes();
+    }
+
+    /** Whether {@link #result} is a slice of the stored batches, which takes no heap of its own. */
+    public boolean isAsStored() {
+        return !decoded.isChanged() && taken.stream().allMatch(Taken::isWhole);
+    }
+
+    /**
+     * The batches with all committed changes.
+     *
+     * @param skipsControlBatches whether the consumer can be trusted with a control batch
+     */
+    public Records result(boolean skipsControlBatches) {
+        if (isAsStored()) {
+            int bytes = taken.stream().mapToInt(one -> one.batch.sizeInBytes()).sum();
+            return bytes == stored.sizeInBytes() ? stored : stored.slice(startPosition, bytes);
+        }
+        List<RecordBatch> sent = new ArrayList<>();
+        taken.forEach(one -> one.addTo(sent));
+        return OffsetBridge.endAt(sent, last().lastOffset(), last().batch.partitionLeaderEpoch(), skipsControlBatches);
+    }
+}
