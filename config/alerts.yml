@@ -65,6 +65,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A broker serves guarded topics without their plugins. Run gregor status.
+      - alert: GregorClientStateGrows
+        expr: kafka_server_gregor_node_client_state_fill_ratio >= 0.6
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The room for {{ $labels.state }} on {{ $labels.instance }} is {{ $value | humanizePercentage }} full. Run gregor status there: it names the client and the remedy."
       - alert: GregorProducerLimitNear
         expr: gregor_producer_limit_entries / gregor_producer_limit_max_entries > 0.8
         for: 5m

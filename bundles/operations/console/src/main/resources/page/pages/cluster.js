@@ -105,6 +105,7 @@ const TABLES = {
 export default function cluster(view) {
   const isBroker = session.roles.includes('broker');
   const nodes = view.command(['node:list'], 10_000);
+  const own = view.command(['node:show'], 30_000);
   const partitions = isBroker ? view.command(['replica:list'], 30_000) : {};
   const panelOf = spec => {
     const source = view.command(spec.words, spec.everyMs);
@@ -114,7 +115,9 @@ export default function cluster(view) {
   const rows = isBroker ? [['behind'], ['moving'], ['groups', 'topics'], ['certificates', 'disks']] : [['certificates']];
   const panels = rows.map(names => names.map(name => panelOf(TABLES[name])));
   view.show(() => [
-    panel('Nodes', nodes, all => h('div.cards.nodes', all.map(row => node(row, partitions.result)))),
+    panel('Nodes', nodes, all => h('div',
+      h('div.cards.nodes', all.map(row => node(row, partitions.result))),
+      own.result?.heapWarnings?.map(line => h('p.problem', `On node ${own.result.nodeId}, ${line}.`)))),
     panels.map(row => h('div.pair', row.map(draw => draw()))),
   ]);
 }

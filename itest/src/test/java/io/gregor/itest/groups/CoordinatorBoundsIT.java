@@ -83,6 +83,29 @@ class CoordinatorBoundsIT {
         }
     }
 
+    @Test
+    void theStatusNamesWhoGrowsBeforeAnyRefusalAndStillEndsWithReady() throws Exception {
+        commit("bounds-growing");
+
+        shell("config:set " + GROUPS + "=" + stateBytes() * 3 / 2);
+
+        String warning = "the room for groups is .*principal=User:ANONYMOUS address=127.0.0.1 .*offsets.retention";
+        assertThat(shell("node:status").strip()).containsPattern(warning).endsWith("\nready");
+        assertThat(shell("node:show -o json")).containsPattern(warning);
+        commit("bounds-still-admitted");
+    }
+
+    @Test
+    void theExpiryTimesChangeLiveAlsoAfterAnUpdate() {
+        initTransactions("bounds-idle");
+        shell("felix:update io.gregor.transactions");
+        soon().untilAsserted(() -> assertThat(shell("transaction:list")).contains("bounds-idle"));
+
+        shell("config:set transactional.id.expiration.ms=1 offsets.retention.minutes=20000");
+
+        soon().untilAsserted(() -> assertThat(shell("transaction:list")).doesNotContain("bounds-idle"));
+    }
+
     /** They would stop outside any pause, and take the broker's forwarded requests with them. */
     @Test
     void theCoordinatorsDoNotStopWithTheBundleThatOwnsTheirBounds() {

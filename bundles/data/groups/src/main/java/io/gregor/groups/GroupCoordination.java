@@ -16,7 +16,7 @@ import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
-import io.gregor.internal.node.HeapShares;
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
@@ -90,7 +90,7 @@ public final class GroupCoordination {
             @Reference Replicas replicas,
             @Reference LiveGroupSettings settings,
             @Reference LateVerification verification,
-            @Reference HeapShares shares,
+            @Reference HeapBudget budget,
             @Reference BrokerClients clients,
             @Reference(target = "(role=broker)") Persister persister,
             @Reference(target = "(role=broker)") Timer timer,
@@ -114,7 +114,7 @@ public final class GroupCoordination {
         this.running = left.map(GroupCoordinatorState::running)
                 .orElseGet(() -> EngineThread.call(() -> coordinators.groups(live, configs, parts, ledger)));
         GroupCoordinator coordinator = running.coordinator();
-        this.room = new CoordinatorRoom(ledger, shares, coordinator::partitionFor, Time.SYSTEM);
+        this.room = new CoordinatorRoom(ledger, budget, coordinator::partitionFor, Time.SYSTEM);
         room.measure(metrics, GroupCoordinatorMetrics.METRICS_GROUP);
         this.registration = new DeferredRegistration<>(
                 context, Role.BROKER, GroupCoordinator.class, GroupAdmission.before(coordinator, room));

@@ -68,6 +68,7 @@ public final class LiveGroupSettings implements NodeReconfigurable {
     @Override
     public boolean owns(String key) {
         return GroupCoordinatorConfig.RECONFIGURABLE_CONFIGS.contains(key)
+                || key.equals(GroupCoordinatorConfig.OFFSETS_RETENTION_MINUTES_CONFIG)
                 || ShareCoordinatorConfig.RECONFIGURABLE_CONFIGS.contains(key);
     }
 

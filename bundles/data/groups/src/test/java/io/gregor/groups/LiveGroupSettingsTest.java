@@ -28,6 +28,16 @@ class LiveGroupSettingsTest {
     }
 
     @Test
+    void theRetentionOfOffsetsChangesLive() {
+        GroupCoordinatorConfig ofCoordinator = START.assignors().with(settings.values());
+
+        prepare(Map.of("offsets.retention.minutes", "100000")).commit();
+
+        assertThat(settings.owns("offsets.retention.minutes")).isTrue();
+        assertThat(ofCoordinator.offsetsRetentionMs()).isEqualTo(6_000_000_000L);
+    }
+
+    @Test
     void coordinatorSeesTheNewValuesAfterTheCommit() {
         PreparedChange change = prepare(Map.of(INTERVAL, "2500"));
         assertThat(kept.consumerGroupAssignmentIntervalMs()).isEqualTo(1000);

@@ -6,11 +6,14 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.Configurations;
+import io.gregor.internal.node.HeapBudget;
+import io.gregor.internal.node.HeapShare;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.ProducerLimit;
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.producer.EarlyExpiry;
+import io.gregor.replication.internal.producer.EntrySize;
 import io.gregor.replication.internal.producer.ProducerBudget;
 import io.gregor.replication.internal.producer.ProducerLimitMetrics;
 import io.gregor.shared.jmx.PlatformBeans;
@@ -40,6 +43,7 @@ public final class BrokerProducerLimit {
 
     private final ServiceRegistrations services;
     private final List<ScheduledFuture<?>> tasks;
+    private final Runnable endDraw;
 
     /** Applies changes of the limit. Owned by the reconfiguration thread. */
     private record Setting(ProducerBudget budget) implements NodeReconfigurable {
@@ -56,15 +60,19 @@ public final class BrokerProducerLimit {
 
     /** Expiry has a task of its own, because it waits for a log whose disk hangs. */
     @Activate
-    public BrokerProducerLimit(BundleContext context, @Reference NodeConfig node, @Reference Logs logs)
+    public BrokerProducerLimit(
+            BundleContext context, @Reference NodeConfig node, @Reference Logs logs, @Reference HeapBudget heap)
             throws JMException {
-        ProducerBudget budget =
-                new ProducerBudget(logs.manager(), Runtime.getRuntime().maxMemory(), Time.SYSTEM);
+        EntrySize size = new EntrySize(logs.manager(), Time.SYSTEM);
+        ProducerBudget budget = new ProducerBudget(logs.manager(), heap, size::bytes, Time.SYSTEM);
         budget.limit(node.values().getInt(PRODUCER_ENTRIES_MAX_CONFIG));
         if (JmxReporter.compilePredicate(node.values().originals()).test(BEAN)) {
             PlatformBeans.replace(new ObjectName(BEAN), new StandardMBean(budget, ProducerLimitMetrics.class));
         }
+        budget.settle();
+        this.endDraw = heap.draw(HeapShare.PRODUCERS, budget);
         this.tasks = List.of(
+                schedule(logs, "producer-size", size),
                 schedule(logs, "producer-accounts", budget::settle),
                 schedule(logs, "producer-expiry", new EarlyExpiry(logs.manager(), budget, Time.SYSTEM)));
         this.services = new ServiceRegistrations(context, Role.BROKER);
@@ -79,6 +87,7 @@ public final class BrokerProducerLimit {
     @Deactivate
     public void close() throws JMException {
         services.close();
+        endDraw.run();
         tasks.forEach(task -> task.cancel(false));
         PlatformBeans.remove(new ObjectName(BEAN));
     }

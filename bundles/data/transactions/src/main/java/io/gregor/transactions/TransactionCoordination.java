@@ -4,13 +4,14 @@ import io.gregor.engine.coordinator.CoordinatorKind;
 import io.gregor.engine.coordinator.CoordinatorLedger;
 import io.gregor.engine.timer.TicklessTimer;
 import io.gregor.internal.broker.ProducerIds;
+import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
-import io.gregor.internal.node.HeapShares;
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
@@ -22,8 +23,10 @@ import io.gregor.shared.coordinator.CoordinatorRoom;
 import io.gregor.shared.coordinator.CoordinatorSubscriber;
 import io.gregor.shared.metadata.MetadataSubscription;
 import io.gregor.shared.services.DeferredRegistration;
+import io.gregor.shared.services.ServiceRegistrations;
 import io.gregor.transactions.internal.CoordinatorRuntimeFactory;
 import io.gregor.transactions.internal.CoordinatorSettings;
+import io.gregor.transactions.internal.IdExpiry;
 import io.gregor.transactions.internal.InheritedShards;
 import io.gregor.transactions.internal.MarkerSender;
 import io.gregor.transactions.internal.PartitionLeaders;
@@ -76,6 +79,7 @@ public final class TransactionCoordination {
     /** Markers are usually answered within this time. Otherwise their thread ends after the component. */
     private static final long MARKERS_WAIT_MS = 100;
 
+    private static final long CHANGED_EXPIRY_MS = 5_000;
     private static final String CLIENT = "txn-marker";
 
     /** Present if a predecessor's client still waits for a broker. It has the metrics, so this one goes without. */
@@ -92,6 +96,7 @@ public final class TransactionCoordination {
     private final TransactionStateManager stateManager;
     private final DeferredRegistration<TransactionCoordinator> registration;
     private final MetadataSubscription subscription;
+    private final ServiceRegistrations services;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile @Nullable ProducerIds producerIds;
@@ -109,7 +114,7 @@ public final class TransactionCoordination {
             @Reference Metrics metrics,
             @Reference MetadataFeed feed,
             @Reference(target = "(role=broker)") Replicas replicas,
-            @Reference HeapShares shares,
+            @Reference HeapBudget budget,
             @Reference BrokerClients clients) {
         this.handover = handover;
         this.slot = handover.slot(TransactionsState.class);
@@ -141,7 +146,7 @@ public final class TransactionCoordination {
                 sender,
                 leaders::serverVersion,
                 Time.SYSTEM));
-        this.room = new CoordinatorRoom(ledger, shares, stateManager::partitionFor, Time.SYSTEM);
+        this.room = new CoordinatorRoom(ledger, budget, stateManager::partitionFor, Time.SYSTEM);
         room.measure(metrics, TransactionStateManagerConfig.METRICS_GROUP);
         gauges.newGauge(UNKNOWN_DESTINATIONS, sender::unknownDestinations);
         gauges.newGauge(COMPLETIONS_TO_RETRY, sender::completionsToRetry);
@@ -160,8 +165,12 @@ public final class TransactionCoordination {
         this.subscription = new MetadataSubscription(feed, faults, PART, leaders.before(subscriber));
         EngineThread.run(channel::start);
         RepeatingTask.every(settings.abortIntervalMs(), timer, () -> stateManager.abortTimedOut(this::newProducerId));
-        RepeatingTask.every(settings.expiryIntervalMs(), timer, () -> stateManager.expire(settings.idExpirationMs()));
+        IdExpiry expiry = new IdExpiry(settings.idExpirationMs(), stateManager::expire);
+        RepeatingTask.every(settings.expiryIntervalMs(), timer, expiry::check);
+        RepeatingTask.every(CHANGED_EXPIRY_MS, timer, expiry::checkIfChanged);
         subscription.start(registration::publish);
+        this.services = new ServiceRegistrations(context, Role.BROKER);
+        services.add(NodeReconfigurable.class, expiry);
         slot.taken();
     }
 
@@ -176,6 +185,7 @@ public final class TransactionCoordination {
     /** Unsubscribes from metadata first, because a stopped coordinator would reject metadata changes. */
     @Deactivate
     public void stop() {
+        services.close();
         registration.close();
         subscription.close();
         room.close();

@@ -6,11 +6,15 @@ import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.HeapShare;
 import io.gregor.internal.resident.node.HeapBounds;
 import java.util.Arrays;
+import org.apache.kafka.storage.internals.log.CleanerConfig;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Owns the keys of the {@link HeapShare}s. Shared: any thread; changes come from the reconfiguration thread. */
+/**
+ * Owns the keys of the {@link HeapShare}s, and follows the cleaner's buffer, which comes off their budget. Shared: any
+ * thread; changes come from the reconfiguration thread.
+ */
 @Component(immediate = true)
 public final class LiveHeapShares implements NodeReconfigurable {
     private final HeapBounds bounds;
@@ -23,7 +27,9 @@ public final class LiveHeapShares implements NodeReconfigurable {
 
     @Override
     public boolean owns(String key) {
-        return Arrays.stream(HeapShare.values()).anyMatch(share -> share.key().equals(key));
+        return key.equals(CleanerConfig.LOG_CLEANER_DEDUPE_BUFFER_SIZE_PROP)
+                || Arrays.stream(HeapShare.values())
+                        .anyMatch(share -> share.hasKeyInBytes() && share.key().equals(key));
     }
 
     @Override

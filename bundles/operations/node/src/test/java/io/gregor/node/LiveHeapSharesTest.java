@@ -12,15 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class LiveHeapSharesTest {
     @Test
-    void aCoordinatorsDefaultLeavesRoomForAllThatItFollows() {
-        var single = FakeNodeConfig.of(Map.of("offsets.topic.replication.factor", "1"));
-
-        assertThat(HeapShare.GROUPS.maxBytes(single.values(), 3000)).isEqualTo(1200);
-        assertThat(HeapShare.GROUPS.maxBytes(FakeNodeConfig.of().values(), 3000))
-                .isEqualTo(400);
-    }
-
-    @Test
     void aChangeIsInEffectWithItsCommitAndCanBeDeleted() {
         String key = HeapShare.GROUPS.key();
         FakeNodeConfig start = FakeNodeConfig.of();

@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.cluster.ClusterView;
 import io.gregor.internal.metadata.QuorumMember;
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
@@ -53,6 +54,9 @@ public final class NodeCommands implements CommandSet {
     volatile @Nullable QuorumMember member;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable HeapBudget heap;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClusterView cluster;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -72,7 +76,7 @@ public final class NodeCommands implements CommandSet {
 
     @Command(name = "node:show", example = "node:show")
     @Descriptor("shows this node's ids, roles, quorum leader, directories and process")
-    @JsonNames("nodeId clusterId roles readyRoles quorumLeader quorumEpoch missingVote home logDirs"
+    @JsonNames("nodeId clusterId roles readyRoles quorumLeader quorumEpoch missingVote heapWarnings home logDirs"
             + " metadataLogDir upMs pid javaVersion version")
     public Details show() {
         RuntimeMXBean process = ManagementFactory.getRuntimeMXBean();
@@ -93,7 +97,11 @@ public final class NodeCommands implements CommandSet {
                 .with("quorumEpoch", quorum.map(LeaderAndEpoch::epoch).orElse(null))
                 .with("missingVote", missingVote.orElse(null));
         missingVote.ifPresent(line -> details.line("vote", line));
-        return details.add("home", "home", config.home())
+        List<String> warnings =
+                Optional.ofNullable(heap).map(HeapBudget::warnings).orElse(List.of());
+        warnings.forEach(line -> details.line("heap", line));
+        return details.with("heapWarnings", warnings)
+                .add("home", "home", config.home())
                 .add("log dirs", "logDirs", new Cell(String.join(", ", logDirs), logDirs))
                 .add("metadata log dir", "metadataLogDir", config.metadataLogDir())
                 .add("up", "upMs", Cell.duration(process.getUptime()))

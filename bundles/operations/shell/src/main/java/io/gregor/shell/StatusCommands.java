@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,9 @@ public final class StatusCommands implements CommandSet {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable QuorumMember member;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable HeapBudget heap;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ServedMetadata metadata;
@@ -83,6 +89,10 @@ public final class StatusCommands implements CommandSet {
                             .flatMap(served -> IgnoredGuards.of(served.image()).alert())
                             .map(line -> line + "\n")
                             .orElse("")
+                    + Stream.ofNullable(heap)
+                            .flatMap(budget -> budget.warnings().stream())
+                            .map(line -> Printable.of(line) + "\n")
+                            .collect(Collectors.joining())
                     + state.text();
         }
         return state.text()

@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +28,16 @@ record Launch(Path directory, List<String> options, String classPath, List<Strin
 
     private static final List<String> VARIABLES = List.of(
             "KAFKA_HEAP_OPTS",
+            "GREGOR_HEAP_OPTS",
             "KAFKA_JVM_PERFORMANCE_OPTS",
             "KAFKA_JMX_OPTS",
             "KAFKA_LOG4J_OPTS",
             "KAFKA_OPTS",
             "GREGOR_OPTS");
+
+    private static final Pattern MAX_HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,15})([kKmMgGtT]?)");
+    private static final long DEFAULT_HEAP_BYTES = 1L << 30;
+    private static final long LONG_REFERENCES_BYTES = 32L << 30;
 
     static Launch ofEnvironment(Map<String, String> environment) {
         List<String> options = VARIABLES.stream()
@@ -79,6 +87,27 @@ record Launch(Path directory, List<String> options, String classPath, List<Strin
                 .map(option -> option.substring(2).split("=", 2))
                 .forEach(pair -> properties.put(pair[0], pair.length == 2 ? pair[1] : ""));
         return properties;
+    }
+
+    /** The heap that Gregor has with these options; -1 if the JVM chooses it. */
+    long maxHeapBytes() {
+        boolean isChosen =
+                options.stream().anyMatch(option -> option.matches("(-Xms|-XX:(Initial|Max)(RAM|HeapSize)).*"));
+        long bytes = isChosen ? -1 : DEFAULT_HEAP_BYTES;
+        for (String option : options) {
+            Matcher size = MAX_HEAP.matcher(option);
+            if (size.matches()) {
+                bytes = Long.parseLong(size.group(1))
+                        << (10 * " kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT)));
+            }
+        }
+        return bytes;
+    }
+
+    boolean hasShortReferences() {
+        return maxHeapBytes() < LONG_REFERENCES_BYTES
+                && !options.contains("-XX:+UseZGC")
+                && !options.contains("-XX:-UseCompressedOops");
     }
 
     Optional<Path> jaasFile() {

@@ -21,6 +21,7 @@ import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.properties.MetaPropertiesEnsemble;
 import org.apache.kafka.server.common.serialization.MetadataParseException;
+import org.jspecify.annotations.Nullable;
 
 /** One run of {@code gregor check}: its steps in their order. Owned by the main thread. */
 public final class NodeCheck {
@@ -31,6 +32,7 @@ public final class NodeCheck {
     private final Launch launch;
     private final Findings findings;
     private String clusterId = "";
+    private @Nullable NodeConfig inEffect;
 
     public NodeCheck(CheckArguments arguments, Path home, Map<String, String> environment, PrintStream progress) {
         this.arguments = arguments;
@@ -86,6 +88,7 @@ public final class NodeCheck {
                 MetadataImage image = metadata(config);
                 DynamicDifferences dynamic = new DynamicDifferences(image, rules.settings(), config, findings);
                 NodeConfig current = dynamic.find(plugins);
+                inEffect = current;
                 listeners(current, rules).stream()
                         .filter(refusal -> !refusals.contains(refusal))
                         .forEach(dynamic::notApplied);
@@ -163,7 +166,8 @@ public final class NodeCheck {
                     "which groups and transactional producers there are", "add --bootstrap-server HOST:PORT");
         } else {
             progress.println("asking " + arguments.bootstrapServer);
-            RunningCluster.ask(arguments.bootstrapServer, arguments.commandConfig, clusterId, findings);
+            RunningCluster.ask(
+                    arguments.bootstrapServer, arguments.commandConfig, clusterId, inEffect, launch, findings);
         }
     }
 }

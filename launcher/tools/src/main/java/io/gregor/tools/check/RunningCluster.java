@@ -1,5 +1,7 @@
 package io.gregor.tools.check;
 
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.shared.fault.Causes;
 import java.nio.file.Path;
@@ -20,8 +22,19 @@ import org.jspecify.annotations.Nullable;
 final class RunningCluster {
     private RunningCluster() {}
 
-    /** Asks through this address. The cluster id is that of the node's directories; empty if it is not known. */
-    static void ask(String address, @Nullable Path commandConfig, String clusterId, Findings findings) {
+    /**
+     * Asks through this address.
+     *
+     * @param clusterId that of the node's directories; empty if it is not known
+     * @param node null if its settings cannot be read
+     */
+    static void ask(
+            String address,
+            @Nullable Path commandConfig,
+            String clusterId,
+            @Nullable NodeConfig node,
+            Launch launch,
+            Findings findings) {
         Map<String, Object> properties = new HashMap<>();
         if (commandConfig != null) {
             Settings client = Settings.read(commandConfig, List.of());
@@ -36,7 +49,7 @@ final class RunningCluster {
         try (Admin admin = Admin.create(properties)) {
             String found = admin.describeCluster().clusterId().get();
             if (clusterId.isEmpty() || clusterId.equals(found)) {
-                clients(admin, findings);
+                clients(admin, node, launch, findings);
             } else {
                 findings.failed(
                         subject + " has cluster.id=" + found + ", and this node has " + clusterId,
@@ -54,7 +67,8 @@ final class RunningCluster {
         }
     }
 
-    private static void clients(Admin admin, Findings findings) throws ExecutionException, InterruptedException {
+    private static void clients(Admin admin, @Nullable NodeConfig node, Launch launch, Findings findings)
+            throws ExecutionException, InterruptedException {
         Map<GroupType, List<String>> groups = new TreeMap<>();
         admin.listGroups().all().get().forEach(group -> groups.computeIfAbsent(
                         group.type().orElse(GroupType.CLASSIC), type -> new ArrayList<>())
@@ -79,6 +93,11 @@ final class RunningCluster {
             ClientDifferences.transactions(findings);
         } else if (groups.isEmpty()) {
             findings.fine("the cluster shows this user no groups and no transactional producers");
+        }
+        if (node != null && node.roles().contains(Role.BROKER)) {
+            List<String> names = groups.values().stream().flatMap(List::stream).toList();
+            ClientState.ask(admin, node.nodeId(), names, producers.size(), findings)
+                    .compare(node.values(), launch, findings);
         }
     }
 }

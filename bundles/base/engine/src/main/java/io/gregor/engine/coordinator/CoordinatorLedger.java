@@ -33,6 +33,7 @@ public final class CoordinatorLedger {
     private final Map<Integer, ShardLedger> loading = new ConcurrentHashMap<>();
     private final Map<Integer, ShardLedger> active = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
+    private final NameOwners owners = new NameOwners();
 
     /** Starts without partitions. */
     public CoordinatorLedger(CoordinatorKind kind) {
@@ -49,9 +50,9 @@ public final class CoordinatorLedger {
         return bytes.get();
     }
 
-    /** How many names the active partitions have. */
-    public long names() {
-        return active.values().stream().mapToLong(ShardLedger::names).sum();
+    /** Who holds the names of the active partitions. */
+    public NameOwners owners() {
+        return owners;
     }
 
     /** The estimate for one name: 0 if the partition does not have it, and -1 if the partition is not active. */
@@ -133,6 +134,7 @@ public final class CoordinatorLedger {
         public void registerListener(TopicPartition partition, Listener listener) {
             ShardLedger loaded = loading.remove(partition.partition());
             if (loaded != null) {
+                loaded.activate(owners);
                 forget(active.put(partition.partition(), loaded));
                 bytes.addAndGet(loaded.bytes());
             }
@@ -148,6 +150,7 @@ public final class CoordinatorLedger {
         private void forget(@Nullable ShardLedger shard) {
             if (shard != null) {
                 bytes.addAndGet(-shard.bytes());
+                shard.unload();
             }
         }
 

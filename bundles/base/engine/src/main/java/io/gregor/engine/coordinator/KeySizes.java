@@ -1,5 +1,7 @@
 package io.gregor.engine.coordinator;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The size of the latest record of each key of one name. A key takes one {@code long} in an open-addressed table: its
  * hash, a flag and the size. Two keys of one name with the same hash count as one. Owned by the runtime's event of the
@@ -9,11 +11,22 @@ final class KeySizes {
     private static final long LASTING = 1L << 31;
     private static final long SIZE = LASTING - 1;
 
+    private final NameOwners.@Nullable Owner owner;
+
     /** 0 is free. A removed key keeps its slot, with size 0, until the table is rebuilt. */
     private long[] slots = new long[2];
 
     private int used;
     private volatile long bytes;
+
+    KeySizes(NameOwners.@Nullable Owner owner) {
+        this.owner = owner;
+    }
+
+    /** Who has created the name, if that is known. */
+    NameOwners.@Nullable Owner owner() {
+        return owner;
+    }
 
     /** The sum of the sizes. */
     long bytes() {

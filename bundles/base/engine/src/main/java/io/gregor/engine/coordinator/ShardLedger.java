@@ -2,8 +2,11 @@ package io.gregor.engine.coordinator;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates what one partition of a coordinator takes in the heap, from the latest record of each key. It keeps hashes
@@ -19,6 +22,11 @@ final class ShardLedger {
 
     private final CoordinatorKind kind;
     private final Map<Long, KeySizes> names = new ConcurrentHashMap<>();
+
+    /** What the owners have in this partition, so that it can be taken from them when it is unloaded. */
+    private final Map<NameOwners.Owner, AtomicLong> owned = new HashMap<>();
+
+    private @Nullable NameOwners owners;
     private volatile long bytes;
 
     ShardLedger(CoordinatorKind kind) {
@@ -29,14 +37,36 @@ final class ShardLedger {
         return bytes;
     }
 
-    int names() {
-        return names.size();
+    /** Gives the names that come from now on to those who have claimed them. */
+    void activate(NameOwners all) {
+        owners = all;
+    }
+
+    /** Takes all names from their owners. */
+    void unload() {
+        owned.forEach((owner, held) -> owner.add(-held.get()));
+        names.values().forEach(this::release);
+    }
+
+    private void release(KeySizes keys) {
+        NameOwners.Owner owner = keys.owner();
+        if (owners != null && owner != null) {
+            owners.release(owner);
+        }
+    }
+
+    private void charge(NameOwners.@Nullable Owner owner, long change) {
+        if (owner != null) {
+            owner.add(change);
+            if (owned.computeIfAbsent(owner, first -> new AtomicLong()).addAndGet(change) == 0) {
+                owned.remove(owner);
+            }
+        }
     }
 
     /** What the records of a name take; 0 if it has none. */
     long bytesOf(String name) {
-        ByteBuffer text = ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8));
-        KeySizes keys = names.get(hash(0, text, 0, text.limit()));
+        KeySizes keys = names.get(hash(name));
         return keys == null ? 0 : keys.bytes();
     }
 
@@ -52,8 +82,11 @@ final class ShardLedger {
         int length = key.getShort(start + Short.BYTES);
         int restStart = start + NAME_START + length;
         Long name = hash(0, key, start + NAME_START, restStart);
-        KeySizes keys =
-                valueBytes == TOMBSTONE ? names.get(name) : names.computeIfAbsent(name, first -> new KeySizes());
+        KeySizes keys = names.get(name);
+        if (keys == null && valueBytes != TOMBSTONE) {
+            keys = new KeySizes(owners == null ? null : owners.take(name));
+            names.put(name, keys);
+        }
         if (keys == null) {
             return 0;
         }
@@ -66,17 +99,24 @@ final class ShardLedger {
         }
         if (keys.bytes() == 0) {
             names.remove(name);
+            release(keys);
         }
         long change = total(keys, length) - before;
         if (change != 0) {
             long sum = bytes + change;
             bytes = sum;
+            charge(keys.owner(), change);
         }
         return change;
     }
 
     private long total(KeySizes keys, int nameLength) {
         return keys.bytes() == 0 ? 0 : keys.bytes() + kind.nameBytes(nameLength);
+    }
+
+    static long hash(String name) {
+        ByteBuffer text = ByteBuffer.wrap(name.getBytes(StandardCharsets.UTF_8));
+        return hash(0, text, 0, text.limit());
     }
 
     private static long hash(long seed, ByteBuffer text, int from, int to) {

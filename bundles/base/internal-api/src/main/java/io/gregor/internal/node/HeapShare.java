@@ -7,16 +7,21 @@ import org.jspecify.annotations.Nullable;
 /** Something that clients can grow, with the key that bounds its estimated size in the heap. Immutable. */
 public enum HeapShare {
     /** The groups of all types that a broker coordinates, with their members and offsets. */
-    GROUPS("gregor.groups.max.bytes", 40, "offsets.topic.replication.factor", "groups"),
+    GROUPS("gregor.groups.max.bytes", 100, "offsets.topic.replication.factor", "groups"),
     /** The transactional ids that a broker coordinates. */
     TRANSACTIONAL_IDS(
-            "gregor.transactional.ids.max.bytes", 25, "transaction.state.log.replication.factor", "transactional ids"),
+            "gregor.transactional.ids.max.bytes", 100, "transaction.state.log.replication.factor", "transactional ids"),
+    /** What the logs remember of producers. Its key counts entries, so {@code replication} owns and applies it. */
+    PRODUCERS("gregor.producer.entries.max", 100, null, "producer entries"),
     /** The cluster's delegation tokens, which every node holds. */
     DELEGATION_TOKENS("gregor.delegation.tokens.max.bytes", 5, null, "delegation tokens"),
     /** The sensors and metrics that quotas keep for each client id. */
     QUOTA_METRICS("gregor.quota.metrics.max.bytes", 10, null, "the metrics of client quotas"),
     /** The series of consumer lag in {@code /metrics}. */
     LAG_METRICS("gregor.lag.metrics.max.bytes", 12, null, "the series of consumer lag");
+
+    /** Of {@link #QUOTA_METRICS}: a metric with its sensor, its half of an MBean, and its series in a scrape. */
+    public static final long METRIC_BYTES = 3000;
 
     private static final long FROM_HEAP = -1;
 
@@ -35,16 +40,17 @@ public enum HeapShare {
     /** Adds the keys to a definition, and returns that. */
     public static ConfigDef addTo(ConfigDef definition) {
         for (HeapShare share : values()) {
+            if (!share.hasKeyInBytes()) {
+                continue;
+            }
             definition.define(
                     share.key,
                     ConfigDef.Type.LONG,
                     FROM_HEAP,
                     ConfigDef.Range.atLeast(FROM_HEAP),
                     ConfigDef.Importance.LOW,
-                    "The heap for " + share.what + ". With -1 it is " + share.percent + " % of the heap"
-                            + (share.replicationFactorKey == null
-                                    ? "."
-                                    : ", divided by " + share.replicationFactorKey + "."));
+                    "The heap for " + share.what + ". With -1 it is what the budget for client state has left"
+                            + (share.percent == 100 ? "." : ", up to " + share.percent + " % of the heap."));
         }
         return definition;
     }
@@ -54,16 +60,52 @@ public enum HeapShare {
         return key;
     }
 
-    /**
-     * The bound under these settings. A coordinator's default is divided by the replication factor of its topic, so
-     * that the state still fits when this broker is the last replica and has to load all that it follows.
-     */
-    public long maxBytes(AbstractConfig values, long heapBytes) {
-        long configured = values.getLong(key);
-        if (configured != FROM_HEAP) {
-            return configured;
-        }
-        int replicas = replicationFactorKey == null ? 1 : values.getShort(replicationFactorKey);
-        return heapBytes / 100 * percent / replicas;
+    /** Whether {@link #addTo} defines the key. */
+    public boolean hasKeyInBytes() {
+        return this != PRODUCERS;
+    }
+
+    /** Its name in a sentence. */
+    public String what() {
+        return what;
+    }
+
+    /** The bound that the operator has set; negative if there is none. */
+    public long configuredBytes(AbstractConfig values) {
+        return hasKeyInBytes() ? values.getLong(key) : FROM_HEAP;
+    }
+
+    /** The most that it gets of the {@link HeapBudget}. */
+    public long capBytes(long heapBytes) {
+        return heapBytes / 100 * percent;
+    }
+
+    /** Whether a coordinator holds it. */
+    public boolean isCoordinated() {
+        return replicationFactorKey != null;
+    }
+
+    /** Whether this broker loads more of it when another one fails. */
+    public boolean failsOver(AbstractConfig values) {
+        return replicationFactorKey != null && values.getShort(replicationFactorKey) > 1;
+    }
+
+    /** What an operator can do about its growth, besides giving it more room. */
+    public String wayOut() {
+        return switch (this) {
+            case GROUPS ->
+                "let the application reuse its group id, and delete unused groups with"
+                        + " kafka-consumer-groups.sh --delete or lower offsets.retention.minutes";
+            case TRANSACTIONAL_IDS ->
+                "let the application reuse its transactional.id (in Flink: POOLING), or lower"
+                        + " transactional.id.expiration.ms, but not below the longest outage of a job";
+            case PRODUCERS ->
+                "let the application reuse its producers (in Flink: POOLING), or lower"
+                        + " producer.id.expiration.ms, but not below their delivery.timeout.ms";
+            case DELEGATION_TOKENS ->
+                "let the application reuse its token, and expire unused ones with kafka-delegation-tokens.sh";
+            case QUOTA_METRICS -> "let the application set a constant client.id, or set quotas by user";
+            default -> "see docs/reference/limits.md";
+        };
     }
 }

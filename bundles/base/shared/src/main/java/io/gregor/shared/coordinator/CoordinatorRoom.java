@@ -2,13 +2,13 @@ package io.gregor.shared.coordinator;
 
 import io.gregor.engine.coordinator.CoordinatorKind;
 import io.gregor.engine.coordinator.CoordinatorLedger;
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.HeapShare;
-import io.gregor.internal.node.HeapShares;
 import io.gregor.shared.room.FullShareWarning;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
@@ -21,61 +21,42 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 /**
  * Decides whether a coordinator takes a new name, which is a group id or a transactional id. Shared: any thread.
  *
- * <p>The last fifth of the bound is a reserve, of which each client gets a tenth. So the application that has used up
+ * <p>Beyond the limit is a reserve, of which each client may hold a tenth. So the application that has used up
  * the rest is refused first, and is the one in the log. A name that the coordinator has is never refused. Nor is one
  * of a partition that is not active here, for which the client needs the coordinator's own error.
  */
-public final class CoordinatorRoom implements AutoCloseable {
-    private static final int RESERVE_DIVISOR = 5;
+public final class CoordinatorRoom implements HeapBudget.Source, AutoCloseable {
     private static final int CLIENTS_OF_RESERVE = 10;
     private static final int MAX_CLIENTS = 10_000;
     private static final long LARGE_GROUP_BYTES = 1 << 20;
 
     private final CoordinatorLedger ledger;
-    private final Kind kind;
-    private final HeapShares shares;
+    private final HeapShare share;
+    private final String noun;
+    private final HeapBudget budget;
     private final ToIntFunction<String> partitionFor;
     private final FullShareWarning warning;
     private final String effect;
-    private final List<Runnable> gaugeRemovals = new ArrayList<>();
+    private final List<Runnable> removals = new ArrayList<>();
 
-    /** The new names that each client has asked for since the reserve was reached. */
-    private final Map<Client, Long> fromReserve = new ConcurrentHashMap<>();
-
-    private record Client(String principal, InetAddress address) {}
-
-    /** A coordinator's bound, and the words for those who meet it. */
-    private record Kind(HeapShare share, String noun, String wayOut) {
-        static Kind of(CoordinatorKind kind) {
-            return switch (kind) {
-                case GROUPS ->
-                    new Kind(
-                            HeapShare.GROUPS,
-                            "group",
-                            "let the application reuse its group id, and delete unused groups with"
-                                    + " kafka-consumer-groups.sh --delete or wait for offsets.retention.minutes");
-                case TRANSACTIONS ->
-                    new Kind(
-                            HeapShare.TRANSACTIONAL_IDS,
-                            "transactional id",
-                            "let the application reuse its transactional.id; unused ones go after"
-                                    + " transactional.id.expiration.ms");
-            };
-        }
-    }
+    /** What each client held when it first asked beyond the limit. What it holds more is from the reserve. */
+    private final Map<String, Long> heldAtLimit = new ConcurrentHashMap<>();
 
     /** @param partitionFor gives the coordinator's partition for a name */
-    public CoordinatorRoom(CoordinatorLedger ledger, HeapShares shares, ToIntFunction<String> partitionFor, Time time) {
+    public CoordinatorRoom(CoordinatorLedger ledger, HeapBudget budget, ToIntFunction<String> partitionFor, Time time) {
         this.ledger = ledger;
-        this.kind = Kind.of(ledger.kind());
-        this.shares = shares;
+        boolean hasGroups = ledger.kind() == CoordinatorKind.GROUPS;
+        this.share = hasGroups ? HeapShare.GROUPS : HeapShare.TRANSACTIONAL_IDS;
+        this.noun = hasGroups ? "group" : "transactional id";
+        this.budget = budget;
         this.partitionFor = partitionFor;
-        this.warning = new FullShareWarning(kind.share, shares, kind.wayOut, time);
-        this.effect = "a new " + kind.noun + " is refused";
+        this.warning = new FullShareWarning(share, budget, time);
+        this.effect = "a new " + noun + " is refused";
     }
 
-    /** Shows the estimate and the bound in a group of metrics until {@link #close}. Owner's thread. */
+    /** Draws on the budget, and shows the estimate and the bound as metrics, until {@link #close}. Owner's thread. */
     public void measure(Metrics metrics, String group) {
+        removals.add(budget.draw(share, this));
         gauge(metrics, metrics.metricName("state-bytes", group, "The estimated heap of the state."), ledger::bytes);
         gauge(metrics, metrics.metricName("state-max-bytes", group, "The bound of state-bytes."), this::maxBytes);
     }
@@ -83,43 +64,56 @@ public final class CoordinatorRoom implements AutoCloseable {
     private void gauge(Metrics metrics, MetricName name, LongSupplier value) {
         metrics.removeMetric(name);
         metrics.addMetric(name, (Gauge<Long>) (config, nowMs) -> value.getAsLong());
-        gaugeRemovals.add(() -> metrics.removeMetric(name));
+        removals.add(() -> metrics.removeMetric(name));
+    }
+
+    @Override
+    public long bytes() {
+        return ledger.bytes();
+    }
+
+    @Override
+    public Optional<String> largestClient() {
+        return ledger.owners()
+                .largest()
+                .map(client -> client + " has bytes=" + ledger.owners().bytesOf(client));
     }
 
     private long maxBytes() {
-        return shares.maxBytes(kind.share);
+        return budget.maxBytes(share);
     }
 
     /** Whether a request that would create this name, if it is new, may go to the coordinator. Logs a refusal. */
     public boolean admits(AuthorizableRequestContext client, String name) {
-        long usedBytes = ledger.bytes();
-        long maxBytes = maxBytes();
-        long reserveBytes = maxBytes / RESERVE_DIVISOR;
-        if (usedBytes < maxBytes - reserveBytes) {
-            if (!fromReserve.isEmpty()) {
-                fromReserve.clear();
-            }
-            return true;
-        }
         if (bytesOf(name) != 0) {
             return true;
         }
-        if (usedBytes < maxBytes && takeFromReserve(client, reserveBytes, usedBytes)) {
-            return true;
+        long usedBytes = ledger.bytes();
+        HeapBudget.Bound bound = budget.bound(share);
+        String owner = "principal="
+                + FullShareWarning.shown(client.principal().getPrincipalType()
+                        + ':'
+                        + client.principal().getName()) + " address="
+                + client.clientAddress().getHostAddress();
+        if (usedBytes < bound.limitBytes()) {
+            if (!heldAtLimit.isEmpty()) {
+                heldAtLimit.clear();
+            }
+        } else if (usedBytes >= bound.ceilingBytes()
+                || heldFromReserve(owner) > bound.reserveBytes() / CLIENTS_OF_RESERVE) {
+            warning.log(effect, client, name, usedBytes);
+            return false;
         }
-        warning.log(effect, client, name, usedBytes);
-        return false;
+        ledger.owners().claim(name, owner);
+        return true;
     }
 
-    /** What a name will take is not known yet, so each counts as an average one. */
-    private boolean takeFromReserve(AuthorizableRequestContext client, long reserveBytes, long usedBytes) {
-        if (fromReserve.size() >= MAX_CLIENTS) {
-            fromReserve.clear();
+    private long heldFromReserve(String owner) {
+        if (heldAtLimit.size() >= MAX_CLIENTS) {
+            heldAtLimit.clear();
         }
-        long averageBytes = Math.max(1, usedBytes / Math.max(1, ledger.names()));
-        long taken =
-                fromReserve.merge(new Client(client.principal().toString(), client.clientAddress()), 1L, Long::sum);
-        return taken <= Math.max(1, reserveBytes / CLIENTS_OF_RESERVE / averageBytes);
+        long heldBytes = ledger.owners().bytesOf(owner);
+        return heldBytes - heldAtLimit.computeIfAbsent(owner, first -> heldBytes);
     }
 
     /**
@@ -141,13 +135,13 @@ public final class CoordinatorRoom implements AutoCloseable {
 
     /** What to tell a refused client, where the protocol has a message. */
     public String refusal() {
-        return "the coordinator has no room for a new " + kind.noun + " or member, see " + kind.share.key();
+        return "the coordinator has no room for a new " + noun + " or member, see " + share.key();
     }
 
-    /** Removes the metrics. Owner's thread. */
+    /** Ends what {@link #measure} has begun. Owner's thread. */
     @Override
     public void close() {
-        gaugeRemovals.forEach(Runnable::run);
-        gaugeRemovals.clear();
+        removals.forEach(Runnable::run);
+        removals.clear();
     }
 }

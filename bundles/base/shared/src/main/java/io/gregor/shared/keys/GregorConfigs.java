@@ -171,7 +171,7 @@ public final class GregorConfigs {
                     ConfigDef.Range.atLeast(0),
                     ConfigDef.Importance.LOW,
                     "How many entries for a producer and a partition a broker keeps before it refuses the new producers"
-                            + " of the client that has most. With 0, one for each 2 KiB of the heap.")
+                            + " of the client that has most. With 0, as many as the budget for client state has room for.")
             .define(
                     PLUGIN_TRUSTSTORE_LOCATION_CONFIG,
                     ConfigDef.Type.STRING,

@@ -19,15 +19,13 @@ public final class FullShareWarning {
 
     private final HeapShare share;
     private final HeapShares shares;
-    private final String wayOut;
     private final Time time;
     private final AtomicLong dueNs;
 
-    /** @param wayOut what the operator can do besides raising the bound */
-    public FullShareWarning(HeapShare share, HeapShares shares, String wayOut, Time time) {
+    /** The first line is due at once. */
+    public FullShareWarning(HeapShare share, HeapShares shares, Time time) {
         this.share = share;
         this.shares = shares;
-        this.wayOut = wayOut;
         this.time = time;
         this.dueNs = new AtomicLong(time.nanoseconds());
     }
@@ -54,7 +52,7 @@ public final class FullShareWarning {
                     usedBytes,
                     share.key(),
                     shares.maxBytes(share),
-                    wayOut);
+                    share.wayOut());
         }
     }
 

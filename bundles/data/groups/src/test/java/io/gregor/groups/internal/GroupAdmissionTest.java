@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.engine.coordinator.CoordinatorKind;
 import io.gregor.engine.coordinator.CoordinatorLedger;
+import io.gregor.internal.node.HeapShare;
+import io.gregor.internal.resident.node.HeapBounds;
 import io.gregor.shared.coordinator.CoordinatorRoom;
 import io.gregor.testing.Fake;
+import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.FakeRequest;
 import io.gregor.testing.ManualTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -50,10 +55,11 @@ class GroupAdmissionTest {
     private final GroupCoordinatorRecordSerde serde = new GroupCoordinatorRecordSerde();
     private final CoordinatorLedger ledger = new CoordinatorLedger(CoordinatorKind.GROUPS);
     private final PartitionWriter writer = ledger.counting(Fake.of(PartitionWriter.class, (self, method, all) -> 1L));
-    private long maxBytes;
+    private final HeapBounds bounds = new HeapBounds(withBound(0));
+    private final CoordinatorRoom room =
+            new CoordinatorRoom(ledger, bounds, id -> id.equals("elsewhere") ? 1 : 0, new ManualTime());
     private final GroupCoordinator coordinator = GroupAdmission.before(
-            Fake.of(GroupCoordinator.class, (self, method, all) -> CompletableFuture.completedFuture(null)),
-            new CoordinatorRoom(ledger, share -> maxBytes, id -> id.equals("elsewhere") ? 1 : 0, new ManualTime()));
+            Fake.of(GroupCoordinator.class, (self, method, all) -> CompletableFuture.completedFuture(null)), room);
 
     @Test
     void beyondTheBoundEachWayToANewGroupIsRefusedAndKnownGroupsGoOn() {
@@ -61,7 +67,7 @@ class GroupAdmissionTest {
 
         assertThat(create("new")).hasSize(7).containsOnly(REFUSED);
         assertThat(create("known-ä")).containsOnly(Errors.NONE);
-        maxBytes = 1 << 20;
+        bounds.apply(withBound(1 << 20));
         assertThat(create("new")).containsOnly(Errors.NONE);
     }
 
@@ -88,7 +94,7 @@ class GroupAdmissionTest {
     @Test
     void aCarelessClientIsRefusedWhileOthersStillHaveAReserve() {
         load(List.of());
-        maxBytes = 1_000_000;
+        bounds.apply(withBound(1_000_000));
 
         fill(ALICE);
         assertThat(ledger.bytes()).isBetween(800_000L, 830_000L);
@@ -155,6 +161,45 @@ class GroupAdmissionTest {
         load(log);
 
         assertThat(ledger.bytes()).isEqualTo(written).isPositive();
+    }
+
+    @Test
+    void onlyWhatAClientStillHoldsCountsAgainstIt() {
+        load(List.of());
+        bounds.apply(withBound(1_000_000));
+        fill(ALICE);
+        RequestContext tidy = client("tidy", 9);
+
+        for (int job = 0; job < 100; job++) {
+            assertThat(commit(tidy, "never-written-" + job)).isEqualTo(Errors.NONE);
+            assertThat(commit(tidy, "job-" + job)).isEqualTo(Errors.NONE);
+            write(offset("job-" + job, 0, ""));
+            write(CoordinatorRecord.tombstone(offset("job-" + job, 0, "").key()));
+        }
+
+        assertThat(commit(ALICE, "more")).isEqualTo(REFUSED);
+        write(CoordinatorRecord.tombstone(offset("alice-100", 0, "").key()));
+        assertThat(commit(ALICE, "more")).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void theClientThatHoldsMostIsNamedUntilItsPartitionLeaves() {
+        load(List.of());
+        bounds.apply(withBound(100_000));
+        fill(ALICE);
+        long held = ledger.bytes();
+        fill(client("bob", 9));
+
+        assertThat(room.largestClient().orElseThrow())
+                .startsWith("principal=User:alice ")
+                .endsWith("bytes=" + held);
+        writer.deregisterListener(LOG, null);
+        assertThat(room.largestClient()).isEmpty();
+    }
+
+    private static AbstractConfig withBound(long bytes) {
+        return FakeNodeConfig.of(Map.of(HeapShare.GROUPS.key(), Long.toString(bytes)))
+                .values();
     }
 
     private void fill(RequestContext client) {

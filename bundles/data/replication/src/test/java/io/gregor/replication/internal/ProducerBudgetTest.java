@@ -9,12 +9,15 @@ import static io.gregor.replication.internal.TestRecords.records;
 import static io.gregor.replication.internal.TestRecords.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.replication.internal.partition.FollowerLog;
 import io.gregor.replication.internal.producer.EarlyExpiry;
+import io.gregor.replication.internal.producer.EntrySize;
 import io.gregor.replication.internal.producer.ProducerBudget;
+import io.gregor.testing.Fake;
 import io.gregor.testing.ManualTime;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -50,12 +53,42 @@ class ProducerBudgetTest extends ReplicaManagerFixture {
     private static final RequestContext STRANGER = client("other", 1);
 
     private final ManualTime time = new ManualTime();
+    private HeapBudget.Bound bound = new HeapBudget.Bound(LIMIT, 30, 2 * LIMIT);
     private ProducerBudget budget;
     private long nextId = 1000;
 
     @BeforeEach
     void startBudget() {
-        budget = new ProducerBudget(logs(), LIMIT * 2048, time);
+        HeapBudget heap = Fake.of(HeapBudget.class, (self, method, all) -> bound);
+        budget = new ProducerBudget(logs(), heap, () -> 1, time);
+    }
+
+    @Test
+    void theDefaultFollowsWhatOtherStateLeavesAndAKeyDoesNot() {
+        fill(CARELESS, ALONE);
+        bound = new HeapBudget.Bound(LIMIT + 7, 30, 2 * LIMIT);
+        passTime();
+
+        assertThat(fill(CARELESS, ALONE)).isEqualTo(7);
+        assertThat(budget.largestClient()).contains("principal=User:app address=127.0.0.1 has entries=127");
+        budget.limit(LIMIT + 10);
+        assertThat(fill(CARELESS, ALONE)).isEqualTo(3);
+    }
+
+    @Test
+    void anEntryWeighsWhatItRemembers() {
+        EntrySize size = new EntrySize(logs(), time);
+        produce(CARELESS, ALONE, idempotent(1, 0, "a"));
+        size.run();
+        long withOneBatch = size.bytes();
+        for (int sequence = 1; sequence < 9; sequence++) {
+            produce(CARELESS, ALONE, idempotent(1, sequence, "a"));
+        }
+
+        time.advanceMs(600_000);
+        size.run();
+
+        assertThat(size.bytes()).isEqualTo(withOneBatch + 4 * 40);
     }
 
     @Test
@@ -149,7 +182,7 @@ class ProducerBudgetTest extends ReplicaManagerFixture {
     }
 
     @Test
-    void atTwiceTheDefaultEveryNewProducerIsRefusedButNoMarker() {
+    void atTheCeilingEveryNewProducerIsRefusedButNoMarker() {
         replicate(FollowerLog.grant(broker.partition(FOLLOWED)), 2 * LIMIT);
         MemoryRecords marker = MemoryRecords.withEndTransactionMarker(
                 1, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 0));

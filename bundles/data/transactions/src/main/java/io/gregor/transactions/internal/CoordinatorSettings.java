@@ -12,7 +12,7 @@ import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
  * @param logPartitions {@code transaction.state.log.num.partitions}
  * @param loadBufferBytes {@code transaction.state.log.load.buffer.size}
  * @param maxTimeoutMs {@code transaction.max.timeout.ms}
- * @param idExpirationMs {@code transactional.id.expiration.ms}
+ * @param idExpirationMs {@code transactional.id.expiration.ms} at the start; {@link IdExpiry} follows its changes
  * @param abortIntervalMs {@code transaction.abort.timed.out.transaction.cleanup.interval.ms}
  * @param expiryIntervalMs {@code transaction.remove.expired.transaction.cleanup.interval.ms}
  * @param isTwoPhaseCommitOn {@code transaction.two.phase.commit.enable}

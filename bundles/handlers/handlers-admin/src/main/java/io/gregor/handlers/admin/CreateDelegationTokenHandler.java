@@ -53,11 +53,7 @@ public final class CreateDelegationTokenHandler implements RequestHandler {
         this.forwarding = forwarding;
         this.metadata = metadata;
         this.shares = shares;
-        this.warning = new FullShareWarning(
-                HeapShare.DELEGATION_TOKENS,
-                shares,
-                "let the application reuse its token, and expire unused ones with kafka-delegation-tokens.sh",
-                Time.SYSTEM);
+        this.warning = new FullShareWarning(HeapShare.DELEGATION_TOKENS, shares, Time.SYSTEM);
     }
 
     @Override

@@ -20,8 +20,7 @@ import org.apache.kafka.server.quota.QuotaType;
 final class QuotaClientIds {
     static final String OTHERS = "(others)";
 
-    /** A metric with its sensor, its half of an MBean, and its series in a scrape. */
-    static final long METRIC_BYTES = 3000;
+    static final long METRIC_BYTES = HeapShare.METRIC_BYTES;
 
     /** The copies of the client id in names and tags. */
     private static final long BYTES_PER_LETTER = 6;
@@ -37,11 +36,7 @@ final class QuotaClientIds {
         this.metrics = metrics;
         this.registered = metrics.metrics();
         this.shares = shares;
-        this.warning = new FullShareWarning(
-                HeapShare.QUOTA_METRICS,
-                shares,
-                "let the application set a constant client.id, or set quotas by user",
-                time);
+        this.warning = new FullShareWarning(HeapShare.QUOTA_METRICS, shares, time);
     }
 
     /** Calls the quota callback if the registry is full. A client id with a quota of its own keeps that. */

@@ -1,33 +1,182 @@
 package io.gregor.internal.resident.node;
 
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.HeapShare;
-import io.gregor.internal.node.HeapShares;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.storage.internals.log.CleanerConfig;
 
 /**
- * Holds the bounds in effect. It stays registered while the node bundle is replaced, because the coordinators would stop
+ * Divides the budget. It stays registered while the node bundle is replaced, because the coordinators would stop
  * with it, outside any pause. Shared: any thread.
+ *
+ * <p>Three reserves lie beyond the budget. The largest share meets its limit first, and its other clients get the first
+ * reserve. The other shares go on through the second, and have the third for their other clients.
  */
-public final class HeapBounds implements HeapShares {
-    private final AtomicLongArray maxBytes = new AtomicLongArray(HeapShare.values().length);
+@SuppressWarnings("EnumOrdinal") // an index, as in EnumMap
+public final class HeapBounds implements HeapBudget {
+    private static final HeapShare[] SHARES = HeapShare.values();
+    private static final int BUDGET_PERCENT = 70;
+    private static final int LEAST_PERCENT = 25;
+    private static final int FAILOVER_PERCENT = 15;
+    private static final int RESERVES_IN_HEAP = 40;
+    private static final int RESERVES_IN_KEY = 5;
+    private static final long NODE_BYTES = 20 << 20;
+    private static final long LEAST_FIXED_BYTES = 40 << 20;
+    private static final long LOG_BYTES = 18_000;
 
-    /** Starts with the bounds under these settings. */
+    /** As in {@code config/alerts.yml}. */
+    private static final double WARNING_FILL = 0.6;
+
+    private final AtomicReferenceArray<Source> sources = new AtomicReferenceArray<>(SHARES.length);
+    private final AtomicLongArray configured = new AtomicLongArray(SHARES.length);
+    private final long heapBytes;
+    private final long reserveBytes;
+    private volatile long fixedBytes;
+    private volatile boolean failsOver;
+    private volatile int logs;
+
+    /** Keeps no object of a bundle that has stopped. */
+    private record LastSize(long bytes) implements Source {}
+
+    /** Starts with the bounds under these settings, in this JVM. */
     public HeapBounds(AbstractConfig values) {
-        apply(values);
+        this(values, Runtime.getRuntime().maxMemory(), System.getProperty("java.vm.compressedOopsMode") != null);
     }
 
-    @Override
-    @SuppressWarnings("EnumOrdinal") // an index, as in EnumMap
-    public long maxBytes(HeapShare share) {
-        return maxBytes.get(share.ordinal());
+    /** @param hasShortReferences the estimates assume 4 bytes; with 8, objects are up to half as large again */
+    public HeapBounds(AbstractConfig values, long maxHeapBytes, boolean hasShortReferences) {
+        heapBytes = hasShortReferences ? maxHeapBytes : maxHeapBytes / 3 * 2;
+        reserveBytes = heapBytes / RESERVES_IN_HEAP;
+        for (HeapShare share : SHARES) {
+            sources.set(share.ordinal(), new LastSize(0));
+        }
+        apply(values);
     }
 
     /** Puts the bounds under these settings into effect. */
     public void apply(AbstractConfig values) {
-        HeapShare[] shares = HeapShare.values();
-        for (int i = 0; i < shares.length; i++) {
-            maxBytes.set(i, shares[i].maxBytes(values, Runtime.getRuntime().maxMemory()));
+        for (HeapShare share : SHARES) {
+            configured.set(share.ordinal(), share.configuredBytes(values));
         }
+        fixedBytes = Math.max(
+                LEAST_FIXED_BYTES, NODE_BYTES + values.getLong(CleanerConfig.LOG_CLEANER_DEDUPE_BUFFER_SIZE_PROP));
+        failsOver = Arrays.stream(SHARES).anyMatch(share -> share.failsOver(values));
+    }
+
+    @Override
+    public Runnable draw(HeapShare share, Source source) {
+        sources.set(share.ordinal(), source);
+        return () -> sources.compareAndSet(share.ordinal(), source, new LastSize(source.bytes()));
+    }
+
+    @Override
+    public void logs(int count) {
+        logs = count;
+    }
+
+    /** What all shares may take together before any client is refused. */
+    public long budgetBytes() {
+        return Math.max(
+                heapBytes / 100 * LEAST_PERCENT, heapBytes / 100 * BUDGET_PERCENT - fixedBytes - logs * LOG_BYTES);
+    }
+
+    private long used(HeapShare share) {
+        return sources.get(share.ordinal()).bytes();
+    }
+
+    private long largestBytes() {
+        long largest = 0;
+        for (HeapShare share : SHARES) {
+            largest = Math.max(largest, used(share));
+        }
+        return largest;
+    }
+
+    /** Negative beyond the budget. When one of three brokers stops, the others coordinate half as much again. */
+    private long freeBytes(HeapShare asking) {
+        long free = budgetBytes();
+        long coordinated = 0;
+        for (HeapShare share : SHARES) {
+            long used = used(share);
+            free -= used;
+            coordinated += share.isCoordinated() ? used : 0;
+        }
+        return failsOver && asking.isCoordinated()
+                ? Math.min(free, (free + heapBytes / 100 * FAILOVER_PERCENT - coordinated / 2) / 3 * 2)
+                : free;
+    }
+
+    /** What a share may have if all together go this many reserves beyond the budget. Some is always left to it. */
+    private long within(HeapShare share, int reserves) {
+        long left = used(share) + freeBytes(share) + reserves * reserveBytes;
+        return Math.min(share.capBytes(heapBytes), Math.max(reserveBytes, left));
+    }
+
+    @Override
+    public long maxBytes(HeapShare share) {
+        long set = configured.get(share.ordinal());
+        if (set >= 0) {
+            return set;
+        }
+        boolean hasReserve = share.isCoordinated() || share == HeapShare.PRODUCERS;
+        return hasReserve ? within(share, 2) + reserveBytes : within(share, 1);
+    }
+
+    @Override
+    public Bound bound(HeapShare share) {
+        long ceiling = maxBytes(share);
+        if (configured.get(share.ordinal()) >= 0) {
+            long reserve = share.isCoordinated() ? ceiling / RESERVES_IN_KEY : 0;
+            return new Bound(ceiling - reserve, reserve, ceiling);
+        }
+        long limit = Math.min(ceiling, within(share, isLargest(share) ? 0 : 2));
+        return new Bound(limit, Math.min(reserveBytes, ceiling - limit), ceiling);
+    }
+
+    private boolean isLargest(HeapShare share) {
+        long own = used(share);
+        for (HeapShare other : SHARES) {
+            if (other != share && used(other) > own) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isConfigured(HeapShare share) {
+        return configured.get(share.ordinal()) >= 0
+                || sources.get(share.ordinal()).configuredBytes() >= 0;
+    }
+
+    /** Shares that fill the budget together are each as near to a refusal as their sum is. */
+    @Override
+    public double fill(HeapShare share) {
+        long inOtherUnit = sources.get(share.ordinal()).configuredBytes();
+        long used = used(share);
+        double own = (double) used
+                / Math.max(1, inOtherUnit >= 0 ? inOtherUnit : bound(share).limitBytes());
+        return isConfigured(share) || used <= largestBytes() / 2
+                ? own
+                : Math.max(own, 1 - (double) freeBytes(share) / budgetBytes());
+    }
+
+    @Override
+    public Optional<String> warning(HeapShare share) {
+        double fill = fill(share);
+        if (fill < WARNING_FILL) {
+            return Optional.empty();
+        }
+        return Optional.of("the room for " + share.what() + " is "
+                + (fill < 1 ? (int) (fill * 100) + " % full" : "full, so new ones can be refused")
+                + ": usedBytes=" + used(share)
+                + sources.get(share.ordinal())
+                        .largestClient()
+                        .map(client -> "; " + client)
+                        .orElse("")
+                + "; " + share.wayOut() + "; or raise " + (isConfigured(share) ? share.key() : "-Xmx"));
     }
 }

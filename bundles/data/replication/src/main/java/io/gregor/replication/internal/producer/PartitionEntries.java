@@ -1,8 +1,6 @@
 package io.gregor.replication.internal.producer;
 
 import io.gregor.replication.internal.producer.Accounts.Account;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,7 @@ final class PartitionEntries {
     private static final long LONGEST_UNCHECKED_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final Accounts accounts;
-    private final Map<Long, Account> owners = new HashMap<>();
+    private final OwnerTable owners = new OwnerTable();
     private int expected;
     private long checkedMs;
 
@@ -43,14 +41,10 @@ final class PartitionEntries {
         int count = log == null ? 0 : log.producerIdCount();
         if (count < expected || nowMs - checkedMs >= LONGEST_UNCHECKED_MS) {
             checkedMs = nowMs;
-            owners.entrySet().removeIf(entry -> {
-                boolean isDropped = log == null
-                        || log.producerStateManager().lastEntry(entry.getKey()).isEmpty();
-                if (isDropped) {
-                    accounts.remove(entry.getValue());
-                }
-                return isDropped;
-            });
+            owners.removeIf(
+                    id -> log == null
+                            || log.producerStateManager().lastEntry(id).isEmpty(),
+                    accounts::remove);
         }
         expected = count;
     }

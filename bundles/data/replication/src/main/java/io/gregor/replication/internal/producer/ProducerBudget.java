@@ -4,11 +4,16 @@ import static io.gregor.shared.keys.GregorConfigs.PRODUCER_ENTRIES_MAX_CONFIG;
 import static io.gregor.shared.room.FullShareWarning.shown;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.node.HeapBudget;
+import io.gregor.internal.node.HeapShare;
 import io.gregor.internal.replication.ProducerLimit;
 import io.gregor.replication.internal.producer.Accounts.Account;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.Time;
@@ -21,22 +26,23 @@ import org.slf4j.LoggerFactory;
  * Decides whose new producers are refused. Shared: any thread; known producers never take its lock.
  *
  * <p>The total is counted from the logs, so it is right whatever has added or dropped entries. Below the limit every
- * client is admitted. Beyond it, the client that has most is refused, and the others share a reserve of a quarter of
- * the limit. Each may take only a part of what is left of it, because the client that has most is not known after a
+ * client is admitted. Beyond it, the client that has most is refused, and the others share a reserve.
+ * Each may take only a part of what is left of it, because the client that has most is not known after a
  * start, and need not be the only careless one.
  */
-public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics {
+public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics, HeapBudget.Source {
     private static final Logger LOGGER = LoggerFactory.getLogger(ProducerBudget.class);
-
-    /** An entry takes less than a quarter of this, with all five batches that it remembers and with its owner. */
-    private static final long HEAP_BYTES_PER_ENTRY = 2048;
 
     private static final long COUNT_INTERVAL_MS = 1_000;
     private static final long WARNING_INTERVAL_MS = 60_000;
 
     private final LogManager logs;
     private final Time time;
-    private final long limitOfHeap;
+    private final HeapBudget heap;
+    private final LongSupplier entryBytes;
+
+    /** The key's value; with 0, the limit is what the heap's budget has left. */
+    private volatile int configured;
 
     @GuardedBy("this")
     private final Accounts accounts = new Accounts();
@@ -47,9 +53,14 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     @GuardedBy("this")
     private long limit;
 
-    /** The last count, plus what clients have added since. */
     @GuardedBy("this")
-    private long total;
+    private long reserve;
+
+    @GuardedBy("this")
+    private long ceiling;
+
+    /** The last count, plus what clients have added since. Written under the lock. */
+    private volatile long total;
 
     @GuardedBy("this")
     private long nextCountMs;
@@ -60,19 +71,20 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     @GuardedBy("this")
     private long refusals;
 
-    /** Starts with the limit that suits a heap of this size. */
-    public ProducerBudget(LogManager logs, long heapBytes, Time time) {
+    /** Starts with the limit that the heap has room for. */
+    public ProducerBudget(LogManager logs, HeapBudget heap, LongSupplier entryBytes, Time time) {
         this.logs = logs;
         this.time = time;
-        this.limitOfHeap = heapBytes / HEAP_BYTES_PER_ENTRY;
-        this.limit = limitOfHeap;
+        this.heap = heap;
+        this.entryBytes = entryBytes;
         this.nextCountMs = time.hiResClockMs();
         this.nextWarningMs = time.hiResClockMs();
     }
 
     /** Sets {@code gregor.producer.entries.max}. */
-    public synchronized void limit(int configured) {
-        limit = configured == 0 ? limitOfHeap : configured;
+    public synchronized void limit(int entries) {
+        configured = entries;
+        followHeap();
         accounts.refillReserve();
         nextWarningMs = time.hiResClockMs();
     }
@@ -110,30 +122,29 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
         Account principal = accounts.find(accounts.all(), principal(client));
         Account address = accounts.find(principal, address(client));
         // The largest of a few small accounts, as after a start, is not what has filled the broker.
-        boolean hasMost = principal.entries() >= reserve() && principal.hasMost() && address.hasMost();
+        boolean hasMost = principal.entries() >= reserve && principal.hasMost() && address.hasMost();
         return !hasMost && principal.reserved() + address.reserved() < reserveLeft();
     }
 
     @GuardedBy("this")
-    private long reserve() {
-        return (limit + 3) / 4;
+    private void followHeap() {
+        HeapBudget.Bound bound = heap.bound(HeapShare.PRODUCERS);
+        long each = entryBytes.getAsLong();
+        limit = configured == 0 ? bound.limitBytes() / each : configured;
+        reserve = configured == 0 ? bound.reserveBytes() / each : (limit + 3) / 4;
+        ceiling = Math.max(2L * configured, bound.ceilingBytes() / each);
     }
 
     /** Each start brings a new reserve, and replication is not limited, so the heap needs a bound of its own. */
     @GuardedBy("this")
     private long reserveLeft() {
-        return Math.max(0, Math.min(reserve() - accounts.all().reserved(), ceiling() - total));
-    }
-
-    @GuardedBy("this")
-    private long ceiling() {
-        return 2 * Math.max(limit, limitOfHeap);
+        return Math.max(0, Math.min(reserve - accounts.all().reserved(), ceiling - total));
     }
 
     @Override
     public synchronized void added(RequestContext client, TopicPartition partition, long producerId) {
         // More owners than that are left only if settle() does not get to run.
-        if (accounts.all().entries() < ceiling()) {
+        if (accounts.all().entries() < ceiling) {
             Account owner = accounts.add(principal(client), address(client), total >= limit);
             PartitionEntries entries = partitions.get(partition);
             if (entries == null) {
@@ -154,6 +165,7 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
         charged.forEach(this::settle);
         synchronized (this) {
             accounts.rank();
+            countIfDue();
         }
     }
 
@@ -174,7 +186,10 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
             return;
         }
         nextCountMs = time.hiResClockMs() + COUNT_INTERVAL_MS;
-        total = logs.allLogs().stream().mapToLong(UnifiedLog::producerIdCount).sum();
+        Set<UnifiedLog> all = logs.allLogs();
+        total = all.stream().mapToLong(UnifiedLog::producerIdCount).sum();
+        heap.logs(all.size());
+        followHeap();
         if (total < limit) {
             accounts.refillReserve();
         }
@@ -192,15 +207,33 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     @GuardedBy("this")
     private String describe(RequestContext client) {
         Account own = accounts.find(accounts.find(accounts.all(), principal(client)), address(client));
-        Account principal = accounts.largest(accounts.all());
-        Account address = accounts.largest(principal);
-        String most = address.entries() > own.entries()
-                ? "; principal=" + shown(principal.name()) + " address=" + address.name() + " has entries="
-                        + address.entries()
+        String most = getLargestClientEntries() > own.entries()
+                ? "; " + largestClient().orElseThrow()
                 : "";
         return "principal=" + shown(principal(client)) + " address=" + address(client) + " clientId="
                 + shown(String.valueOf(client.clientId())) + " has entries=" + own.entries() + " of total=" + total
                 + " limit=" + limit + most;
+    }
+
+    @Override
+    public long bytes() {
+        return total * entryBytes.getAsLong();
+    }
+
+    @Override
+    public long configuredBytes() {
+        int entries = configured;
+        return entries == 0 ? -1 : entries * entryBytes.getAsLong();
+    }
+
+    @Override
+    public synchronized Optional<String> largestClient() {
+        Account principal = accounts.largest(accounts.all());
+        Account address = accounts.largest(principal);
+        return address.entries() == 0
+                ? Optional.empty()
+                : Optional.of("principal=" + shown(principal.name()) + " address=" + address.name() + " has entries="
+                        + address.entries());
     }
 
     @Override
@@ -211,6 +244,7 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
 
     @Override
     public synchronized long getMaxEntries() {
+        countIfDue();
         return limit;
     }
 

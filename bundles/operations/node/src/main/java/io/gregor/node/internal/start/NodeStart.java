@@ -4,6 +4,7 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.LastingServices;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.HeapShares;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
@@ -117,6 +118,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
 
         HeapBounds bounds = new HeapBounds(config.values());
         lasting.register(HeapBounds.class, bounds, Map.of());
+        lasting.register(HeapBudget.class, bounds, Map.of());
         lasting.register(HeapShares.class, bounds, Map.of());
 
         NodeMetrics metrics = NodeMetrics.open(config, identity.clusterId(), shutdown);

@@ -1,0 +1,102 @@
+package io.gregor.node;
+
+import static io.gregor.internal.node.HeapShare.GROUPS;
+import static io.gregor.internal.node.HeapShare.LAG_METRICS;
+import static io.gregor.internal.node.HeapShare.PRODUCERS;
+import static io.gregor.internal.node.HeapShare.TRANSACTIONAL_IDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.internal.node.HeapBudget;
+import io.gregor.internal.node.HeapShare;
+import io.gregor.internal.resident.node.HeapBounds;
+import io.gregor.testing.FakeNodeConfig;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** The budget of the default heap, on a broker of a cluster. */
+class HeapBoundsTest {
+    private static final long MIB = 1 << 20;
+    private static final long HEAP = 1024 * MIB;
+
+    private final HeapBounds bounds = new HeapBounds(FakeNodeConfig.of().values(), HEAP, true);
+
+    @Test
+    void aWeekOfAFlinkJobFitsAndIsReported() {
+        hold(TRANSACTIONAL_IDS, 483_840 * 500L);
+        hold(PRODUCERS, 829_440 * 300L);
+
+        assertThat(bounds.bound(TRANSACTIONAL_IDS).limitBytes()).isGreaterThan(483_840 * 500L);
+        assertThat(bounds.bound(PRODUCERS).limitBytes()).isGreaterThan(829_440 * 300L);
+        assertThat(bounds.warnings()).hasSize(2).allMatch(line -> line.matches(".* 8[23] % full.*POOLING.*-Xmx"));
+    }
+
+    @Test
+    void theShareThatFillsTheBudgetIsStoppedAlone() {
+        hold(GROUPS, 50 * MIB);
+        assertThat(bounds.warnings()).isEmpty();
+        HeapBudget.Bound full = fill(PRODUCERS);
+
+        assertThat(full.limitBytes()).isEqualTo(bounds.budgetBytes() - 50 * MIB);
+        assertThat(bounds.bound(GROUPS).limitBytes()).isGreaterThan(70 * MIB);
+        assertThat(bounds.bound(TRANSACTIONAL_IDS).limitBytes()).isGreaterThan(20 * MIB);
+        assertThat(bounds.maxBytes(LAG_METRICS)).isBetween(20 * MIB, 30 * MIB);
+    }
+
+    @Test
+    void aRunawayLeavesACoordinatorRoomForAFailedBrokerUnlessThereIsNoOther() {
+        assertThat(fill(GROUPS).limitBytes() * 3 / 2 + 148 * MIB).isBetween(HEAP * 84 / 100, HEAP * 85 / 100);
+
+        set(Map.of("offsets.topic.replication.factor", "1", "transaction.state.log.replication.factor", "1"));
+
+        assertThat(bounds.bound(GROUPS).limitBytes()).isEqualTo(bounds.budgetBytes());
+    }
+
+    @Test
+    void aKeyHoldsWhateverTheOthersTake() {
+        set(Map.of(GROUPS.key(), "1000"));
+        hold(GROUPS, 500);
+        hold(PRODUCERS, HEAP);
+
+        assertThat(bounds.bound(GROUPS)).isEqualTo(new HeapBudget.Bound(800, 200, 1000));
+        assertThat(bounds.warning(GROUPS).orElseThrow()).contains("62 % full").endsWith(GROUPS.key());
+        assertThat(bounds.bound(TRANSACTIONAL_IDS).limitBytes()).isEqualTo(HEAP / 40);
+    }
+
+    @Test
+    void logsAndLongReferencesComeOffTheBudgetButLeaveSome() {
+        assertThat(bounds.budgetBytes() / MIB).isEqualTo(568);
+        assertThat(new HeapBounds(FakeNodeConfig.of().values(), HEAP, false).budgetBytes() / MIB)
+                .isEqualTo(329);
+        bounds.logs(10_000);
+        assertThat(bounds.budgetBytes() / MIB).isEqualTo(397);
+        bounds.logs(40_000);
+        assertThat(bounds.budgetBytes() / MIB).isEqualTo(255);
+    }
+
+    @Test
+    void aShareCountsWhileItsBundleIsReplaced() {
+        AtomicLong size = new AtomicLong(MIB);
+        hold(PRODUCERS, 2 * MIB);
+
+        bounds.draw(GROUPS, size::get).run();
+        size.set(0);
+
+        assertThat(bounds.bound(PRODUCERS).limitBytes()).isEqualTo(bounds.budgetBytes() - MIB);
+    }
+
+    private HeapBudget.Bound fill(HeapShare share) {
+        hold(share, HEAP / 3);
+        HeapBudget.Bound bound = bounds.bound(share);
+        hold(share, bound.limitBytes() + bound.reserveBytes());
+        return bound;
+    }
+
+    private void hold(HeapShare share, long bytes) {
+        bounds.draw(share, () -> bytes);
+    }
+
+    private void set(Map<String, String> values) {
+        bounds.apply(FakeNodeConfig.of(values).values());
+    }
+}
