@@ -92,6 +92,10 @@ class CoordinatorBoundsIT {
         String warning = "the room for groups is .*principal=User:ANONYMOUS address=127.0.0.1 .*offsets.retention";
         assertThat(shell("node:status").strip()).containsPattern(warning).endsWith("\nready");
         assertThat(shell("node:show -o json")).containsPattern(warning);
+        try (InputStream page = SharedNode.HTTP.resolve("/metrics").toURL().openStream()) {
+            assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("\nkafka_server_gregor_node_client_state_fill_ratio{state=\"groups\"} 0.");
+        }
         commit("bounds-still-admitted");
     }
 

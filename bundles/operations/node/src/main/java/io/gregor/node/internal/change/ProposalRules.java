@@ -32,6 +32,10 @@ final class ProposalRules {
     /** The start of a variable, which a config provider resolves when the whole configuration is parsed. */
     private static final String VARIABLE = "${";
 
+    /** Dynamic on Gregor's brokers, but not on Kafka's. */
+    private static final Set<String> OF_BROKERS =
+            Set.of("offsets.retention.minutes", "transactional.id.expiration.ms", "gregor.producer.entries.max");
+
     private final Proposal proposal;
     private final Map<String, String> values = new TreeMap<>();
     private final Settings settings;
@@ -120,7 +124,8 @@ final class ProposalRules {
     private boolean isOfOtherNodes(String key) {
         return proposal.scope() == Scope.CLUSTER
                 && config.roles().size() < Role.values().length
-                && DynamicBrokerConfig.ALL_DYNAMIC_CONFIGS.contains(KnownKeys.withoutListener(key));
+                && (DynamicBrokerConfig.ALL_DYNAMIC_CONFIGS.contains(KnownKeys.withoutListener(key))
+                        || OF_BROKERS.contains(key));
     }
 
     private void types() {

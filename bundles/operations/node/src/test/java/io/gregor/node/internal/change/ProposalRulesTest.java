@@ -28,6 +28,15 @@ class ProposalRulesTest {
             "listener.name.plaintext.connections.max.idle.ms");
 
     @ParameterizedTest
+    @CsvSource({"offsets.retention.minutes", "transactional.id.expiration.ms", "gregor.producer.entries.max"})
+    void aNodeWithOneRoleAcceptsForTheClusterWhatOnlyOthersApply(String key) {
+        ReconfigurationRig rig = new ReconfigurationRig(home, NodeFile.brokerOnly(home));
+        rig.seen(StoredValues.NONE);
+
+        assertThat(rig.change(Scope.CLUSTER, key + "=99").error().isSuccess()).isTrue();
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
