@@ -207,6 +207,9 @@ public interface Replicas {
     Runnable fetchInSession(
             FetchParams params, SessionFetch fetch, BiConsumer<List<PartitionFetch>, List<FetchPartitionData>> done);
 
+    /** Says that the session's reader does not get what was just read for it, so those partitions keep their turn. */
+    void responseWithheld(int sessionId);
+
     /** The incremental fetch sessions of this broker (KIP-227). */
     FetchManager fetchSessions();
 

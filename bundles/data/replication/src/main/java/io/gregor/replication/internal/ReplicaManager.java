@@ -310,6 +310,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     }
 
     @Override
+    public void responseWithheld(int sessionId) {
+        sessionFetches.withheld(sessionId);
+    }
+
+    @Override
     public FetchManager fetchSessions() {
         return sessions;
     }

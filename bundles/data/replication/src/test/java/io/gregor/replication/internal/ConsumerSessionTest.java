@@ -108,6 +108,31 @@ class ConsumerSessionTest extends LeaderFixture {
     }
 
     @Test
+    void partitionOfAWithheldResponseKeepsItsTurn() throws IOException {
+        consumer.maxBytes = 1;
+        commit("a");
+        broker.produce(ONE, SECOND, records("x"));
+        broker.log(SECOND).updateHighWatermark(1);
+
+        consumer.fetchWithheld();
+
+        assertThat(values(consumer.fetch().get(FIRST))).containsExactly("a");
+        assertThat(values(consumer.fetch().get(SECOND))).containsExactly("x");
+        assertThat(watchers()).isEqualTo(2);
+    }
+
+    @Test
+    void offsetsOfAWithheldResponseComeAgain() {
+        commit("a");
+        consumer.at(FIRST, 1).fetch();
+        broker.log(FIRST).maybeIncrementLogStartOffset(1, LogStartOffsetIncrementReason.SegmentDeletion);
+
+        consumer.fetchWithheld();
+
+        assertThat(consumer.fetch().get(FIRST).logStartOffset).isEqualTo(1);
+    }
+
+    @Test
     void allPartitionsAreReadNowAndThen() {
         broker.clock.skip(5_000);
 

@@ -27,6 +27,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.FetchContext;
 import org.apache.kafka.server.FetchManager;
@@ -88,7 +89,14 @@ final class DirectLeader implements LeaderEndPoint {
                 request.forgottenTopics(names),
                 names);
         LinkedHashMap<TopicIdPartition, PartitionData> read = new LinkedHashMap<>();
-        session.foreachPartition((partition, asked) -> read.put(partition, read(partition, asked)));
+        session.foreachPartition((partition, asked) -> {
+            int leftBytes = data.maxBytes()
+                    - read.values().stream()
+                            .mapToInt(FetchResponse::recordsSize)
+                            .sum();
+            PartitionData found = read(partition, asked, Math.max(1, leftBytes));
+            read.put(partition, leftBytes > 0 ? found : found.setRecords(MemoryRecords.EMPTY));
+        });
         FetchResponseData response =
                 session.updateAndGenerateResponseData(read, List.of()).data();
         Consumer<FetchResponseData> action = inFlight;
@@ -97,10 +105,10 @@ final class DirectLeader implements LeaderEndPoint {
         return response;
     }
 
-    private PartitionData read(TopicIdPartition partition, FetchRequest.PartitionData asked) {
+    private PartitionData read(TopicIdPartition partition, FetchRequest.PartitionData asked, int maxBytes) {
         CompletableFuture<List<FetchPartitionData>> done = new CompletableFuture<>();
         broker.replicas.fetch(
-                new FetchParams(2, -1, 0, 1, 1_000_000, FetchIsolation.LOG_END, Optional.empty()),
+                new FetchParams(2, -1, 0, 1, maxBytes, FetchIsolation.LOG_END, Optional.empty()),
                 List.of(new PartitionFetch(partition, asked)),
                 done::complete);
         FetchPartitionData found = done.join().get(0);

@@ -292,6 +292,26 @@ class ReplicaFetcherTest extends FetcherFixture {
         assertThat(content(follower, A)).isEqualTo("5a");
     }
 
+    @Test
+    void throttledPartitionsTakeTurns() {
+        fetcher.close();
+        openFetcher(Map.of("replica.fetch.response.max.bytes", "1"));
+        quota.markThrottled(A.topic(), List.of(0));
+        quota.markThrottled(B.topic(), List.of(0));
+        quota.updateQuota(Quota.upperBound(1));
+        produce(A, "abcd");
+        produce(B, "wxyz");
+        follow(A);
+        follow(B);
+
+        for (int window = 0; window < 4; window++) {
+            fetch(2);
+            clock.advanceMs(60_000);
+        }
+
+        assertThat(content(follower, A) + " " + content(follower, B)).isEqualTo("5a 5b 5w 5x");
+    }
+
     // KAFKA-15510
     @Test
     void keepsItsLastEpochAfterAResponseWithoutRecords() throws IOException {

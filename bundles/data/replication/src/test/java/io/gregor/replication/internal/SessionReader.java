@@ -101,6 +101,12 @@ final class SessionReader {
         return done;
     }
 
+    /** As the handler does when a quota is exceeded. */
+    void fetchWithheld() {
+        fetch();
+        leader.replicas.responseWithheld(next.sessionId());
+    }
+
     void close() {
         next = next.nextCloseExisting();
         context();

@@ -219,6 +219,7 @@ public final class FetchHandler implements InlineHandler {
             LinkedHashMap<TopicIdPartition, PartitionData> partitions = builder.partitions(requested, read);
             int throttleTimeMs = throttleTimeMs(request, fetch, builder, partitions);
             if (throttleTimeMs > 0) {
+                replicas.responseWithheld(fetch.metadata().sessionId());
                 request.respond(builder.throttled(throttleTimeMs));
                 return;
             }

@@ -4,10 +4,13 @@ import static io.gregor.handlers.data.DataFixture.TOPIC_ID;
 import static io.gregor.handlers.data.DataFixture.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.api.Request;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.KnownLeader;
 import io.gregor.internal.replication.Replicas.PartitionFetch;
+import io.gregor.internal.request.Metered;
 import io.gregor.testing.Fake;
+import io.gregor.testing.FakeClientQuotas;
 import io.gregor.testing.FakeNodeConfig;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,6 +40,7 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.FetchManager;
 import org.apache.kafka.server.FetchSession.FetchSessionCache;
 import org.apache.kafka.server.FetchSessionCacheShard;
+import org.apache.kafka.server.quota.ClientQuotaType;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
@@ -52,6 +56,7 @@ class FetchHandlerTest {
     private final BrokerTopicStats stats = new BrokerTopicStats(false);
     private final FetchManager sessions = new FetchManager(
             Time.SYSTEM, new FetchSessionCache(List.of(new FetchSessionCacheShard(10, 1000, Integer.MAX_VALUE, 0))));
+    private final List<Integer> withheld = new ArrayList<>();
     private final List<FetchParams> params = new ArrayList<>();
     private @Nullable Runnable forceComplete;
     private boolean wasPlain;
@@ -61,6 +66,7 @@ class FetchHandlerTest {
     private final Replicas replicas = Fake.of(Replicas.class, (proxy, method, arguments) -> switch (method.getName()) {
         case "fetch" -> fetch((FetchParams) arguments[0], (List<?>) arguments[1], arguments[2]);
         case "fetchInSession" -> fetchInSession((Replicas.SessionFetch) arguments[1]);
+        case "responseWithheld" -> withheld.add((Integer) arguments[0]);
         case "fetchSessions" -> sessions;
         case "appliedMetadata" -> applied.metadata().cache();
         case "leader" -> new KnownLeader(7, 3);
@@ -161,6 +167,24 @@ class FetchHandlerTest {
             assertThat(response.responses().get(0).partitions().get(0).records().sizeInBytes())
                     .isPositive();
         }
+    }
+
+    interface MeteredRequest extends Request, Metered {}
+
+    @Test
+    void theSessionLearnsThatAQuotaWithholdsItsResponse() {
+        int session = handle(request(12, FetchMetadata.INITIAL, partition("t"))).sessionId();
+        var handler = new FetchHandler(replicas, fixture.metadata(), fixture.authorization(), FakeNodeConfig.of());
+        handler.quotas = new FakeClientQuotas().demand(ClientQuotaType.FETCH, 100);
+        Request plain = fixture.request(request(12, FetchMetadata.newIncremental(session)));
+
+        handler.handle(Fake.of(
+                MeteredRequest.class,
+                (proxy, method, arguments) -> method.getDeclaringClass() == Metered.class
+                        ? Integer.valueOf(0)
+                        : method.invoke(plain, arguments)));
+
+        assertThat(withheld).containsExactly(session);
     }
 
     @Test

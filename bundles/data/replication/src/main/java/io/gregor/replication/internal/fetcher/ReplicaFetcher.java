@@ -199,6 +199,9 @@ public final class ReplicaFetcher implements AutoCloseable {
     }
 
     private void apply(PartitionFetchState state, PartitionData data) {
+        if (FetchResponse.recordsSize(data) > 0) {
+            active.remove(state); // throttled partitions return to the session in this order, and must take turns
+        }
         active.add(state);
         try {
             Errors error = Errors.forCode(data.errorCode());

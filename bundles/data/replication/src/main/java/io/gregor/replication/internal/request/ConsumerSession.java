@@ -10,7 +10,7 @@ import org.apache.kafka.server.storage.log.FetchParams;
  * acknowledgement before the log has reported the change. Owned by the thread that serves the session's present fetch.
  */
 final class ConsumerSession extends SessionCopy {
-    /** For what no scan sees: a replica selector's new choice, and offsets in a response that a quota has withheld. */
+    /** For what no scan sees: a replica selector's new choice. */
     private static final long FULL_READ_INTERVAL_MS = 5_000;
 
     private final Partitions partitions;

@@ -132,6 +132,14 @@ public final class SessionFetches {
         }
     }
 
+    /** Drops a copy that takes a withheld response for sent. Kafka's session does not, and the next copy has its order. */
+    public void withheld(int sessionId) {
+        SessionCopy session = sessions.remove(sessionId);
+        if (session != null) {
+            session.close();
+        }
+    }
+
     /** Drops the copies of sessions that have ended, which Kafka's cache does not report. */
     public void dropUnused() {
         drop(session -> session.isUnusedFor(UNUSED_MS));
