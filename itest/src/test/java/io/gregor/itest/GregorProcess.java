@@ -26,7 +26,7 @@ public final class GregorProcess implements AutoCloseable {
     /** From SIGTERM to the end of the process. */
     public static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
-    /** A killed broker can register again only after its session expires, which takes 9 seconds by default. */
+    /** A broker that is not fenced early keeps its partitions until its session expires, by default for 9 seconds. */
     public static final String SHORT_SESSION = "broker.session.timeout.ms=6000";
 
     /** The heartbeat interval for {@link #SHORT_SESSION}. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * After a kill, the metadata names the broker as the leader until its session expires. If the log had lost its end, a
+ * After a kill, the metadata names the broker as the leader until its session ends. If the log had lost its end, a
  * write in that epoch would reuse offsets that the followers have, and no fetch could detect the divergence.
  */
 class RestartedBrokerWritesInANewEpochIT {
@@ -40,6 +40,7 @@ class RestartedBrokerWritesInANewEpochIT {
                     first.port(),
                     first.controllerPort(),
                     EXPIRY_INTERVAL + 50,
+                    "gregor.early.fencing.enable=false", // or the session ends before a wrong write could show
                     GregorProcess.SHORT_SESSION,
                     GregorProcess.SHORT_HEARTBEAT)) {
                 List<Integer> after = await().atMost(GregorProcess.READY_LIMIT)

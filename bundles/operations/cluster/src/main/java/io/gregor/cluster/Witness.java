@@ -2,9 +2,9 @@ package io.gregor.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gregor.cluster.internal.failover.Ports;
 import io.gregor.cluster.internal.failover.WatchedCluster;
 import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.shared.liveness.Ports;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.osgi.service.component.annotations.Activate;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Names why the controller does not accept this broker. Kafka's lifecycle manager only retries. Owned by the thread of
  * the heartbeat channel; any thread may ask for {@link #timedOut}.
  *
- * <p>The controller also refuses a broker that was killed, until the session of the previous process is over. So a
+ * <p>The controller may also refuse a broker that was killed, until the session of the previous process is over. So a
  * duplicate is reported only if it has other log directories and outlasts two sessions. The start is refused only at its
  * timeout, because the controller may have a longer session than this broker's file.
  */

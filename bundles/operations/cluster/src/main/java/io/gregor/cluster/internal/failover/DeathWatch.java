@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.failover;
 
+import io.gregor.shared.liveness.Ports;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

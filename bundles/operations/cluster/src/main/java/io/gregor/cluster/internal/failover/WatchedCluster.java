@@ -8,6 +8,8 @@ import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.liveness.Ports;
+import io.gregor.shared.liveness.RollCall;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.controller.EarlyFence;
+import org.apache.kafka.image.ClusterImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.slf4j.Logger;
@@ -37,9 +39,6 @@ public record WatchedCluster(
     /** Takes a broker's id, and returns a name of {@link Ports}. */
     public static final String PROBE = "broker.probe";
 
-    /** The client ids of a node's channels to the controller, in Kafka too. */
-    private static final Pattern OF_NODE = Pattern.compile("(?:raft-client-)?(\\d{1,9})");
-
     private static final Logger LOGGER = LoggerFactory.getLogger(WatchedCluster.class);
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -53,10 +52,8 @@ public record WatchedCluster(
     @Override
     public Set<Integer> connected() {
         Set<Integer> ids = new HashSet<>(Set.of(config.nodeId()));
-        transport.connections().stream()
-                .map(connection -> OF_NODE.matcher(connection.clientId()))
-                .filter(Matcher::matches)
-                .forEach(id -> ids.add(Integer.parseInt(id.group(1))));
+        transport.connections().forEach(connection -> RollCall.nodeOf(connection)
+                .ifPresent(ids::add));
         return ids;
     }
 
@@ -88,13 +85,16 @@ public record WatchedCluster(
 
     @Override
     public boolean fence(int broker, long epoch, String evidence) {
-        Optional<String> obstacle = EarlyFence.run(controller, broker, epoch, System.nanoTime() + LIMIT.toNanos())
-                .join();
+        EarlyFence fence = new EarlyFence(controller, broker, epoch);
+        ClusterImage cluster = metadata.currentImage().cluster();
+        Optional<EarlyFence.Obstacle> obstacle = new RollCall(
+                        config.nodeId(), transport::connections, id -> Ports.ofBroker(cluster.broker(id)), Time.SYSTEM)
+                .attempt(fence::fence, fence::wakeNodes, LIMIT.toMillis());
         if (obstacle.isPresent()) {
             LOGGER.warn(
                     "broker={} seems dead, but is left to its session, because {}: {}",
                     broker,
-                    obstacle.get(),
+                    obstacle.get().reason(),
                     evidence);
             return false;
         }

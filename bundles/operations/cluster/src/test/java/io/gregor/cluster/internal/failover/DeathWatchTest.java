@@ -2,6 +2,7 @@ package io.gregor.cluster.internal.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.shared.liveness.Ports;
 import io.gregor.testing.ManualTime;
 import java.util.ArrayList;
 import java.util.HashMap;
