@@ -10,7 +10,7 @@ import io.gregor.itest.cluster.ReplicaLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.ElectionType;
@@ -60,11 +60,36 @@ public class LostLogCases {
         }
     }
 
+    @Test
+    void deletedSegmentsAreCopiedAgainAlsoByTheOnlyTargetOfAReassignment() throws IOException {
+        TopicPartition oldest = topics.create("lost-oldest", List.of(3, 1), "segment.bytes=1048576");
+        TopicPartition middle = topics.create("lost-middle", List.of(3, 1), "segment.bytes=1048576");
+        List<TopicPartition> both = List.of(oldest, middle);
+        both.forEach(partition -> clients.write(partition, Values.range(0, 2 * RECORDS)));
+        assertThat(cluster.stop(3)).isEqualTo(Cluster.STOPPED);
+        assertThat(segments(middle)).hasSizeGreaterThan(2);
+        Files.delete(segments(oldest).get(0));
+        Files.delete(segments(middle).get(1));
+        topics.reassign(middle, List.of(3));
+
+        cluster.restart(3);
+
+        topics.awaitState(middle, state -> state.leader() == 3);
+        topics.awaitFullIsr(oldest);
+        logs.assertSame(oldest);
+        topics.moveLeader(oldest, 3);
+        both.forEach(partition -> Values.assertRange(clients.read(partition), 0, 2 * RECORDS));
+    }
+
     private Path lastSegment(TopicPartition partition) throws IOException {
+        return Collections.max(segments(partition));
+    }
+
+    private List<Path> segments(TopicPartition partition) throws IOException {
         try (Stream<Path> files = Files.list(logs.directory(3, partition).orElseThrow())) {
             return files.filter(file -> file.toString().endsWith(".log"))
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow();
+                    .sorted()
+                    .toList();
         }
     }
 }

@@ -22,8 +22,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component
 public final class LossCommands implements CommandSet {
     private static final String CONSEQUENCES = "\naccepting gives up the missing records for good: the replica can lead"
-            + " as it is, other replicas drop what it lacks, and the offsets are used again."
-            + "\nTo keep them, stop this node and put the disk or the folder back, or start a broker with another replica."
+            + " as it is, other replicas drop what it lacks, and offsets that are missing at its end are used again."
+            + "\nTo keep them, stop this node and put the disk or the files back, or start a broker with another replica."
             + "\nIf that replica was out of sync, kafka-leader-election.sh --election-type UNCLEAN elects it, and loses only"
             + " what it lacks."
             + "\nTo accept the loss, repeat the command with --with-loss.";

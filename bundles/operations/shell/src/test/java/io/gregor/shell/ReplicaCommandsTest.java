@@ -116,9 +116,9 @@ class ReplicaCommandsTest {
     @Test
     void verifiesOneLogOrAll() {
         List<LogVerifier.Verified> logs = List.of(
-                new LogVerifier.Verified(new TopicPartition("orders", 0), 2_000, List.of(), ""),
-                new LogVerifier.Verified(new TopicPartition("orders", 1), 3_000, List.of(7L, 90L), ""),
-                new LogVerifier.Verified(new TopicPartition("orders", 2), 0, List.of(), "I/O error"));
+                new LogVerifier.Verified(new TopicPartition("orders", 0), 2_000, List.of(), "", "", true),
+                new LogVerifier.Verified(new TopicPartition("orders", 1), 3_000, List.of(7L, 90L), "", "", true),
+                new LogVerifier.Verified(new TopicPartition("orders", 2), 0, List.of(), "I/O error", "", true));
         commands.verifier = wanted ->
                 logs.stream().filter(log -> wanted.test(log.partition())).toList();
 
@@ -135,6 +135,17 @@ class ReplicaCommandsTest {
                 .hasMessageContaining("no online replica on this broker");
         assertThatThrownBy(() -> commands.verify(words(commands, "verify", "orders")))
                 .hasMessageContaining("must be TOPIC-NUMBER");
+    }
+
+    @Test
+    void verifyNamesALossAndPromisesNoHealingWithoutAnotherReplica() {
+        commands.verifier = wanted -> List.of(
+                new LogVerifier.Verified(new TopicPartition("orders", 0), 0, List.of(), "", "a gap", true),
+                new LogVerifier.Verified(new TopicPartition("alone", 0), 0, List.of(7L), "", "", false));
+
+        assertThat(commands.verify(words(commands, "verify")).text())
+                .contains("incomplete", "orders-0 lacks records: a gap", "alone-0 has no other replica")
+                .doesNotContain("whole", "is healed");
     }
 
     @Test

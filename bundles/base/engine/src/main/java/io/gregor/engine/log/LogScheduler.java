@@ -9,15 +9,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * The background threads of the logs. Each new log asks them to write and sync its topic id, and the file system makes the
  * next new log wait for such a sync. So the ids can be held back until all logs of a change exist. A log writes its id
- * itself before its first record, its renaming and its close. Shared: any thread.
+ * itself before its first record, its renaming and its close. The tasks also tell when segments come and go. Shared: any
+ * thread.
  */
 public final class LogScheduler extends KafkaScheduler {
     private static final String ID_TASK = "flush-metadata-file";
 
+    private static final String ROLL_TASK = "flush-log";
+    private static final String DELETION_TASK = "delete-file";
     private static final ThreadLocal<Queue<Runnable>> HELD = new ThreadLocal<>();
+
+    private volatile @Nullable SegmentWatcher watcher;
+
+    /** Learns of changes to the segments of any log. Called by any thread, and must not block. */
+    public interface SegmentWatcher {
+        /** A log has rolled a segment, or has renamed some to {@code .deleted}. */
+        void changed();
+
+        /** Takes over the removal of renamed files, which is due. */
+        void delete(Runnable deletion);
+    }
 
     public LogScheduler(int threads) {
         super(threads);
+    }
+
+    /** Call it before the first log is loaded. */
+    public void watch(SegmentWatcher segments) {
+        watcher = segments;
     }
 
     /** Runs this on the calling thread. The ids of the logs that it creates are written afterwards, also if it throws. */
@@ -37,6 +56,11 @@ public final class LogScheduler extends KafkaScheduler {
     /** Returns no future for a held task, whose log does not use it. */
     @Override
     public @Nullable ScheduledFuture<?> schedule(String name, Runnable task, long delayMs, long periodMs) {
+        SegmentWatcher segments = watcher;
+        if (segments != null && (name.equals(ROLL_TASK) || name.equals(DELETION_TASK))) {
+            segments.changed();
+            return super.schedule(name, name.equals(ROLL_TASK) ? task : () -> segments.delete(task), delayMs, periodMs);
+        }
         Queue<Runnable> writes = name.equals(ID_TASK) ? HELD.get() : null;
         if (writes == null) {
             return super.schedule(name, task, delayMs, periodMs);

@@ -12,8 +12,16 @@ public interface LogVerifier {
      * @param bytes how much was read
      * @param damagedOffsets the first offset of each damaged range
      * @param failure why the log was not read to its end; empty if it was
+     * @param loss what shows that the log lacks records; empty if nothing does
+     * @param hasOtherReplica whether there is a replica to heal from
      */
-    record Verified(TopicPartition partition, long bytes, List<Long> damagedOffsets, String failure) {}
+    record Verified(
+            TopicPartition partition,
+            long bytes,
+            List<Long> damagedOffsets,
+            String failure,
+            String loss,
+            boolean hasOtherReplica) {}
 
     /**
      * Reads the local segments of these partitions, and returns when all are read. Damage that it finds is reported and

@@ -24,7 +24,7 @@ import org.apache.kafka.server.common.CheckpointFile;
  * Keeps the list of incomplete replicas in a file, because the checkpoints that showed the loss are soon rewritten.
  * Shared: any thread may read; changes are made one at a time.
  *
- * @param content what the file has; it outlives this object
+ * @param content what the file has, and the holes, which the logs' folders keep; it outlives this object
  */
 public record IncompleteReplicasFile(Path metadataDirectory, AtomicReference<Map<TopicIdPartition, Replica>> content)
         implements IncompleteReplicas {

@@ -1,6 +1,7 @@
 package io.gregor.replication.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import io.gregor.internal.storage.Logs;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.Partitions;
@@ -33,6 +34,7 @@ final class HighWatermarkCheckpoints {
     private static final String FILE_NAME = "replication-offset-checkpoint";
     private static final String TASK = "highwatermark-checkpoint";
 
+    private final Logs logs;
     private final Partitions partitions;
     private final Scheduler scheduler;
     private final Map<String, OffsetCheckpointFile> files = new ConcurrentHashMap<>();
@@ -43,6 +45,7 @@ final class HighWatermarkCheckpoints {
     private final Map<String, Map<TopicPartition, Long>> written = new HashMap<>();
 
     HighWatermarkCheckpoints(Logs logs, Partitions partitions) {
+        this.logs = logs;
         this.partitions = partitions;
         this.scheduler = logs.scheduler();
         for (File directory : logs.manager().liveLogDirs()) {
@@ -96,6 +99,10 @@ final class HighWatermarkCheckpoints {
     private Map<String, Map<TopicPartition, Long>> byDirectory() {
         Map<String, Map<TopicPartition, Long>> current = new HashMap<>();
         files.keySet().forEach(directory -> current.put(directory, new HashMap<>()));
+        // A replica that waits has not opened its log.
+        for (Replica replica : logs.incomplete().all()) {
+            add(logs.manager().getLog(replica.id().topicPartition()).orElse(null), current);
+        }
         for (Partition partition : partitions.all()) {
             add(partition.futureLog(), current);
             add(partition.log(), current);

@@ -4,6 +4,7 @@ import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.partition.Partition;
+import io.gregor.replication.internal.partition.Partitions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -37,14 +38,17 @@ final class IncompleteLogs {
     private final int brokerId;
     private final IncompleteReplicas incomplete;
     private final DirectoryAssignments assignments;
+    private final Partitions partitions;
 
     /** Those that the log has named as waiting. */
     private final Set<TopicIdPartition> reported = new HashSet<>();
 
-    IncompleteLogs(int brokerId, IncompleteReplicas incomplete, DirectoryAssignments assignments) {
+    IncompleteLogs(
+            int brokerId, IncompleteReplicas incomplete, DirectoryAssignments assignments, Partitions partitions) {
         this.brokerId = brokerId;
         this.incomplete = incomplete;
         this.assignments = assignments;
+        this.partitions = partitions;
     }
 
     /** Decides on the partitions of a change, before it is applied. Leaves only whole ones in its directories. */
@@ -63,7 +67,7 @@ final class IncompleteLogs {
                 if (change != null || changes.deletes().contains(id.topicPartition())) {
                     ended.add(id);
                 }
-            } else if (hasOtherLeader(change.partition()) && Replicas.contains(change.partition().isr, brokerId)) {
+            } else if (hasCaughtUp(replica, change.partition())) {
                 changes.directoryIds().put(id, change.partition().directory(brokerId));
                 whole.add(replica);
                 ended.add(id);
@@ -73,7 +77,9 @@ final class IncompleteLogs {
                 (hasOtherLeader(change.partition()) ? copied : waiting).add(replica);
             }
         }
-        copied.removeIf(replica -> replica.endOffset() == Replica.COPYING);
+        // The fetcher begins the copy of a log with a hole, when the leader has responded.
+        copied.removeIf(replica ->
+                replica.endOffset() == Replica.COPYING || replica.hole().isPresent());
         waiting.removeIf(replica -> !reported.add(replica.id()));
         ended.forEach(reported::remove);
         incomplete.update(
@@ -82,6 +88,20 @@ final class IncompleteLogs {
                         .toList(),
                 ended);
         report(waiting, copied, whole);
+    }
+
+    /**
+     * Whether a leader has taken the replica into the ISR. That can complete a reassignment which removes this leader. A
+     * replica opens its log only when it is out of the ISR and cannot be elected, so it has no other way in.
+     */
+    private boolean hasCaughtUp(Replica replica, PartitionRegistration state) {
+        if (replica.hole().isPresent() || !Replicas.contains(state.isr, brokerId)) {
+            return false;
+        }
+        Partition partition = partitions.online(replica.id().topicPartition());
+        boolean hasCopied = partition != null && partition.log() != null;
+        return hasOtherLeader(state)
+                || (hasCopied && !state.hasLeader() && assignments.isLost(state.directory(brokerId)));
     }
 
     private static @Nullable PartitionInfo change(LocalReplicaChanges changes, TopicPartition partition) {
@@ -94,7 +114,11 @@ final class IncompleteLogs {
                 && incomplete
                         .find(new TopicIdPartition(partition.topicId(), partition.topicPartition()))
                         .isPresent()
-                && (state.leader == brokerId || (!state.hasLeader() && partition.log() == null));
+                && (state.leader == brokerId || (partition.log() == null && !mayCopy(state)));
+    }
+
+    private boolean mayCopy(PartitionRegistration state) {
+        return state.hasLeader() && (assignments.isLost(state.directory(brokerId)) || !assignments.isSupported());
     }
 
     private boolean hasOtherLeader(PartitionRegistration state) {
@@ -116,7 +140,7 @@ final class IncompleteLogs {
         if (!waiting.isEmpty()) {
             LOGGER.error(
                     "replicas have lost records, and serve nobody until another replica leads: count={} {}; if none can be"
-                            + " elected, stop this node and put the disk or the folders back, or give up what is missing:"
+                            + " elected, stop this node and put the disk or the files back, or give up what is missing:"
                             + " gregor shell replica:accept --all says what that loses",
                     waiting.size(),
                     describe(waiting));

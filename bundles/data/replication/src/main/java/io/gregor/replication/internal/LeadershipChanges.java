@@ -85,7 +85,7 @@ final class LeadershipChanges {
         this.fetchers = fetchers;
         this.metrics = metrics;
         this.admission = new LogAdmission(broker.logs().manager());
-        this.incomplete = new IncompleteLogs(broker.id(), broker.logs().incomplete(), assignments);
+        this.incomplete = new IncompleteLogs(broker.id(), broker.logs().incomplete(), assignments, partitions);
         this.deletions = new LogDeletions(broker.logs(), highWatermarks);
         this.remote = broker.remote() == null
                 ? null

@@ -147,4 +147,39 @@ class IncompleteLogsTest {
         assertThat(broker.produceError(ONE, again, records("a"))).isEqualTo(Errors.NONE);
         assertThat(stored()).isEmpty();
     }
+
+    @Test
+    void isWholeWhenItsJoiningEndsAReassignmentThatRemovesTheLeader() {
+        electTheOther();
+
+        broker.apply(change(ORDERS)
+                .setReplicas(List.of(1))
+                .setDirectories(List.of(DirectoryId.LOST))
+                .setIsr(List.of(1))
+                .setLeader(-1));
+
+        assertThat(stored()).isEmpty();
+        Uuid own = broker.directoryId(directory.toString());
+        awaitReports(own, own);
+    }
+
+    @Test
+    void doesNotCopyWhileAnElectionCouldPutItIntoTheIsr() {
+        broker.apply(change(ORDERS).setIsr(List.of(2)).setLeader(2));
+        assertThat(broker.replicas.fetchers().status(ORDERS.topicPartition())).isEmpty();
+
+        broker.apply(change(ORDERS).setIsr(List.of(1)).setLeader(1));
+        broker.apply(change(ORDERS).setDirectories(LOST).setLeader(-1));
+
+        assertThat(stored()).hasSize(1);
+    }
+
+    @Test
+    void copiesAsSoonAsTheControllerKnowsOfTheLoss() {
+        broker.apply(change(ORDERS).setIsr(List.of(2)).setLeader(2));
+
+        broker.apply(change(ORDERS).setDirectories(LOST));
+
+        assertThat(broker.replicas.fetchers().status(ORDERS.topicPartition())).isPresent();
+    }
 }

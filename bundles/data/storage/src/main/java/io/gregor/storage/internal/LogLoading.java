@@ -36,7 +36,8 @@ record LogLoading(int nodeId, TopicsImage topics, LogManager manager, Incomplete
                         manager.directoryId(directory.getAbsolutePath()).orElse(DirectoryId.LOST)))
                 .toList();
         assigned.forEach((partition, directory) -> DuplicateLogs.setAside(partition, directory, stored));
-        LossSurvey losses = new LossSurvey(assigned, stored, manager, incomplete);
+        stored.forEach(StoredLogs::setAsideFutureLogsWithHoles);
+        LossSurvey losses = new LossSurvey(assigned, this::mayBeElected, stored, manager, incomplete);
         losses.beforeLoading();
         stored.forEach(directory -> directory.dropStaleCheckpoints(assigned::containsKey));
         manager.startup(topics.topicsByName().keySet(), this::isStray);
@@ -45,6 +46,12 @@ record LogLoading(int nodeId, TopicsImage topics, LogManager manager, Incomplete
         manager.recoverAbandonedFutureLogs(nodeId, this::directoryOfAbandoned);
         moving.removeAll(moving());
         moving.forEach(manager::resumeCleaning);
+    }
+
+    /** False for a replica that has to catch up with a leader first, such as one that a new broker has just got. */
+    private boolean mayBeElected(TopicIdPartition id) {
+        PartitionRegistration state = topics.getPartition(id.topicId(), id.partition());
+        return !state.hasLeader() || Replicas.contains(state.isr, nodeId) || Replicas.contains(state.elr, nodeId);
     }
 
     /** Returns the partitions that have a future log in another directory. */

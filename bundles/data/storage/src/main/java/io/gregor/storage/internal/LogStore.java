@@ -47,6 +47,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
     private final boolean remoteStorage;
     private final LogManagerParts parts;
     private final IncompleteReplicasFile incomplete;
+    private final LoadedLosses losses;
     private final DirectoryFailures failures;
     private final LogManager manager;
     private final CordonedDirectories cordoned;
@@ -82,6 +83,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
         parts = state.parts();
         manager = state.manager();
         incomplete = new IncompleteReplicasFile(node.metadataLogDir(), state.incomplete());
+        losses = new LoadedLosses(incomplete, manager);
         previousBrokerEpoch = state.previousBrokerEpoch();
         brokerEpoch = state.brokerEpoch();
         isLoaded = isInherited;
@@ -279,7 +281,7 @@ public final class LogStore implements LogDirectories, Logs, AutoCloseable {
 
     @Override
     public IncompleteReplicas incomplete() {
-        return incomplete;
+        return losses;
     }
 
     @Override

@@ -36,6 +36,7 @@ final class StoredLogs {
     private final Uuid id;
     private final Map<TopicPartition, Uuid> current = new HashMap<>();
     private final Map<TopicPartition, Uuid> future = new HashMap<>();
+    private final Map<TopicPartition, Path> futureFolders = new HashMap<>();
     private final Set<TopicPartition> deleted = new HashSet<>();
     private final Map<String, Map<TopicPartition, Long>> checkpoints = new HashMap<>();
 
@@ -62,6 +63,9 @@ final class StoredLogs {
             deleted.add(partition);
         } else if (!partition.equals(Topic.CLUSTER_METADATA_TOPIC_PARTITION) && Files.exists(idFile)) {
             (folder.getName().endsWith("-future") ? future : current).put(partition, SmallFiles.topicId(idFile));
+            if (folder.getName().endsWith("-future")) {
+                futureFolders.put(partition, folder.toPath());
+            }
         }
     }
 
@@ -79,6 +83,32 @@ final class StoredLogs {
 
     boolean hasFuture(TopicIdPartition partition) {
         return partition.topicId().equals(future.get(partition.topicPartition()));
+    }
+
+    /**
+     * Whether nothing shows that a broker has ever served from here. The other checkpoints appear as soon as the directory
+     * is locked.
+     */
+    boolean looksUnused() {
+        return current.isEmpty()
+                && Files.notExists(directory.resolve(HIGH_WATERMARKS))
+                && Files.notExists(directory.resolve(CLEANED_OFFSETS));
+    }
+
+    DeletedSegments deletedSegments(TopicIdPartition partition) {
+        return new DeletedSegments(folder(partition), offset(START_OFFSETS, partition.topicPartition()));
+    }
+
+    void setAsideFutureLogsWithHoles() {
+        futureFolders.forEach((partition, folder) -> {
+            if (new DeletedSegments(folder, offset(START_OFFSETS, partition)).setAsideIfAny(partition)) {
+                future.remove(partition);
+            }
+        });
+    }
+
+    long highWatermark(TopicIdPartition partition) {
+        return offset(HIGH_WATERMARKS, partition.topicPartition());
     }
 
     /** Call it after the current log was moved away. */

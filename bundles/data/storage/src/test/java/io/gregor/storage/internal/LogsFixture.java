@@ -43,7 +43,7 @@ abstract class LogsFixture {
         logs = new TestLogs(home, directory -> {});
         folder = logs.path(1).resolve("orders-0");
         try (LogStore store = logs.open(2, Map.of())) {
-            store.start(assigned(ORDERS, 1));
+            store.start(MetadataImage.EMPTY);
             append(create(store, ORDERS, 1), 3);
         }
     }

@@ -3,12 +3,15 @@ package io.gregor.storage.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.internal.storage.IncompleteReplicas.Hole;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import io.gregor.shared.recovery.IncompleteReplicasFile;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -43,8 +46,8 @@ class LossSurveyTest extends LogsFixture {
     void aDeletedSegmentIsRememberedAfterTheCheckpointsAreRewritten() throws Exception {
         Files.delete(folder.resolve(LAST_SEGMENT));
 
-        assertThat(incompleteAtStart()).containsExactly(new Replica(ORDERS, 3));
-        assertThat(incompleteAtStart()).containsExactly(new Replica(ORDERS, 3));
+        assertThat(incompleteAtStart()).containsExactly(new Replica(ORDERS, 3, Optional.of(new Hole(2, 3))));
+        assertThat(incompleteAtStart()).containsExactly(new Replica(ORDERS, 3, Optional.of(new Hole(2, 3))));
     }
 
     @Test
@@ -179,5 +182,20 @@ class LossSurveyTest extends LogsFixture {
 
         assertThatThrownBy(() -> logs.open(2, Map.of()))
                 .hasMessageContainingAll("file is damaged", IncompleteReplicasFile.FILE_NAME, "can lead");
+    }
+
+    @Test
+    void aDirectoryThatHasKeptOnlyItsIdIsALossAlsoAfterAStartThatLoadedNothing() throws Exception {
+        for (File file : logs.path(1).toFile().listFiles((parent, name) -> !name.equals("meta.properties"))) {
+            Utils.delete(file);
+        }
+        logs.open(2, Map.of()).close();
+
+        assertThat(incompleteAtStart()).containsExactly(new Replica(ORDERS, 0));
+    }
+
+    @Test
+    void theFirstLogOfADirectoryThatACrashHasPreventedIsNoLoss() throws Exception {
+        assertThat(incompleteAtStart(2, assigned(SUCCESSOR, 0))).isEmpty();
     }
 }

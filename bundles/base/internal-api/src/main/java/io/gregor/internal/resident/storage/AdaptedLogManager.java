@@ -3,8 +3,10 @@ package io.gregor.internal.resident.storage;
 import io.gregor.engine.log.DormantLogCleaner;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.storage.SegmentList;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
 import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
 import org.apache.kafka.metadata.ConfigRepository;
@@ -26,10 +29,11 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
  * Kafka's log manager, made from the node's configuration. It places new logs by {@link LogCounts}, lets its cleaner
- * sleep, and keeps what recovery would destroy. Shared: any thread.
+ * sleep, lists their segments, and keeps what recovery would destroy. Shared: any thread.
  */
 final class AdaptedLogManager extends LogManager {
     private final LogCounts counts = new LogCounts();
+    private final ListedLogs listed;
 
     /** @param made passes this object to its cleaner, which is built later */
     AdaptedLogManager(
@@ -69,8 +73,10 @@ final class AdaptedLogManager extends LogManager {
                         failures,
                         clock,
                         parts.scheduler(),
-                        () -> moving(Objects.requireNonNull(made.get()))));
+                        () -> paused(Objects.requireNonNull(made.get()))));
         made.set(this);
+        listed = new ListedLogs(parts.scheduler(), this::allLogs);
+        parts.scheduler().watch(listed);
     }
 
     private static List<File> offline(LogManagerParts parts, NodeIdentity identity) {
@@ -102,6 +108,7 @@ final class AdaptedLogManager extends LogManager {
         try {
             return super.asyncDelete(partition, isFuture, checkpoint, isStray);
         } finally {
+            listed.changed();
             counts.forget();
         }
     }
@@ -122,7 +129,11 @@ final class AdaptedLogManager extends LogManager {
         if (recoveryPoint > startOffsets.getOrDefault(partition, 0L)) {
             new DamageBeforeRecovery(partition, folder, recoveryPoint, wasClosedCleanly).setAside();
         }
-        return super.loadLog(
+        // The loader removes the list too, but maybe after the renamed segments that it names.
+        if (Files.deleteIfExists(SegmentList.EXPECTED.in(folder.toPath())) && !wasClosedCleanly) {
+            Utils.flushDir(folder.toPath());
+        }
+        UnifiedLog log = super.loadLog(
                 folder,
                 wasClosedCleanly,
                 recoveryPoints,
@@ -131,6 +142,21 @@ final class AdaptedLogManager extends LogManager {
                 overrides,
                 remainingSegments,
                 isStray);
+        listed.add(log);
+        return log;
+    }
+
+    /** The scheduler has stopped before. */
+    @Override
+    public void shutdown(long brokerEpoch) throws IOException {
+        try {
+            if (cleaner() != null) {
+                cleaner().shutdown();
+            }
+            listed.updateAll(true);
+        } finally {
+            super.shutdown(brokerEpoch);
+        }
     }
 
     @Override
@@ -150,6 +176,7 @@ final class AdaptedLogManager extends LogManager {
         try {
             super.replaceCurrentWithFutureLog(partition);
         } finally {
+            listed.changed();
             counts.forget();
         }
     }
@@ -166,10 +193,14 @@ final class AdaptedLogManager extends LogManager {
         }
     }
 
-    /** Returns the partitions that were loaded with a future log in another directory. */
-    private static List<TopicPartition> moving(LogManager manager) {
+    /**
+     * Returns a partition once if it was loaded with a future log, and once if segments are missing. Those could not be
+     * put back after the cleaner has merged their neighbours.
+     */
+    private static List<TopicPartition> paused(LogManager manager) {
         return manager.allLogs().stream()
-                .filter(UnifiedLog::isFuture)
+                .filter(log -> log.isFuture()
+                        || Files.exists(SegmentList.MISSING.in(log.dir().toPath())))
                 .map(UnifiedLog::topicPartition)
                 .toList();
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
@@ -209,7 +210,11 @@ public final class Healer {
     }
 
     private List<Damage> scan(PinnedSegment pinned) throws IOException {
-        List<Damage> found = SegmentScan.whole(pinned);
+        return scan(pinned, offsets -> {});
+    }
+
+    private List<Damage> scan(PinnedSegment pinned, Consumer<SegmentScan.Offsets> ifIntact) throws IOException {
+        List<Damage> found = SegmentScan.whole(pinned, ifIntact);
         Optional<DamagedSegment> before = known.find(pinned);
         if (found.isEmpty()) {
             if (before.isPresent()) {
@@ -291,16 +296,14 @@ public final class Healer {
         }
         try {
             PinnedSegment.at(verification.partition(), verification.nextOffset())
-                    .ifPresentOrElse(
-                            pinned -> verify(verification, pinned),
-                            () -> verification.end("the replica was deleted or has gone offline"));
+                    .ifPresentOrElse(pinned -> verify(verification, pinned), verification::endWithoutLog);
         } catch (RuntimeException e) {
             LOGGER.error("cannot verify a log: {}", verification.partition(), e);
             verification.end(e.toString());
         }
         if (verification.hasEnded()) {
             unfinished.remove(verification.partition());
-            verification.publish();
+            verification.publish(metadata.get().topics());
         } else {
             verifications.add(verification);
         }
@@ -308,7 +311,8 @@ public final class Healer {
 
     private void verify(Verification verification, PinnedSegment pinned) {
         try {
-            verification.checked(pinned, scan(pinned));
+            verification.checked(
+                    pinned, scan(pinned, offsets -> verification.holes().check(pinned, offsets)));
         } catch (IOException | RuntimeException e) {
             if (pinned.isCurrent()) {
                 LOGGER.error("cannot verify a segment: file={}", pinned.file(), e);

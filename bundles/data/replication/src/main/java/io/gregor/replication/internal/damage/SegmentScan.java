@@ -4,6 +4,7 @@ import io.gregor.replication.internal.damage.BatchProbe.Batch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,18 +18,33 @@ final class SegmentScan {
     private final PinnedSegment pinned;
     private final BatchProbe probe;
     private final List<Damage> found = new ArrayList<>();
+    private long nextOffset;
+    private boolean hasGaps;
+
+    /**
+     * The offsets of a segment without damage.
+     *
+     * @param next the one after its last batch
+     * @param hasGaps whether some are left out before a batch, which only compaction does
+     */
+    record Offsets(long next, boolean hasGaps) {}
 
     private SegmentScan(PinnedSegment pinned) {
         this.pinned = pinned;
         this.probe = new BatchProbe(pinned);
+        this.nextOffset = pinned.baseOffset();
     }
 
     /** All damage that affects offsets from the log start offset on. */
-    static List<Damage> whole(PinnedSegment pinned) throws IOException {
-        return new SegmentScan(pinned)
-                .run(0, pinned.bytes()).stream()
-                        .filter(damage -> damage.endOffset() > pinned.log().logStartOffset())
-                        .toList();
+    static List<Damage> whole(PinnedSegment pinned, Consumer<Offsets> ifIntact) throws IOException {
+        SegmentScan scan = new SegmentScan(pinned);
+        List<Damage> all = scan.run(0, pinned.bytes());
+        if (all.isEmpty()) {
+            ifIntact.accept(new Offsets(scan.nextOffset, scan.hasGaps));
+        }
+        return all.stream()
+                .filter(damage -> damage.endOffset() > pinned.log().logStartOffset())
+                .toList();
     }
 
     /** The damage in the bytes that a fetch of this offset reads. Only the positions of the result are exact. */
@@ -52,6 +68,8 @@ final class SegmentScan {
                         previous.position(), older, batch.endPosition(), "offsets or leader epochs are out of order");
                 previous = null;
             } else {
+                hasGaps |= batch.baseOffset() > nextOffset;
+                nextOffset = batch.lastOffset() + 1;
                 older = previous;
                 previous = batch;
                 position = batch.endPosition();

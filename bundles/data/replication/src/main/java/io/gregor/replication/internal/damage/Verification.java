@@ -1,11 +1,15 @@
 package io.gregor.replication.internal.damage;
 
 import io.gregor.internal.replication.LogVerifier.Verified;
+import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import io.gregor.replication.internal.partition.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.image.TopicsImage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +21,7 @@ final class Verification {
     private final Partition partition;
     private final CompletableFuture<Verified> result = new CompletableFuture<>();
     private final List<Long> damagedOffsets = new ArrayList<>();
+    private final HoleSearch holes = new HoleSearch();
     private long nextOffset;
     private long endOffset = -1;
     private long bytes;
@@ -34,6 +39,10 @@ final class Verification {
 
     CompletableFuture<Verified> result() {
         return result;
+    }
+
+    HoleSearch holes() {
+        return holes;
     }
 
     long nextOffset() {
@@ -59,19 +68,34 @@ final class Verification {
         failure = why;
     }
 
+    void endWithoutLog() {
+        end(knownLoss().isPresent() ? "the replica waits for a leader" : "the replica was deleted or has gone offline");
+    }
+
+    private Optional<String> knownLoss() {
+        TopicIdPartition id = new TopicIdPartition(partition.topicId(), partition.topicPartition());
+        return partition.broker().logs().incomplete().find(id).map(Replica::evidence);
+    }
+
     boolean hasEnded() {
         return failure != null;
     }
 
     /** Completes the result. */
-    void publish() {
+    void publish(TopicsImage topics) {
+        int replicas = topics.partitionReplicas(
+                        partition.topicId(), partition.topicPartition().partition())
+                .size();
+        String loss = knownLoss().orElseGet(holes::evidence);
         String why = Objects.requireNonNull(failure);
         LOGGER.info(
-                "log is verified: partition={} bytes={} damagedRanges={} complete={}",
+                "log is verified: partition={} bytes={} damagedRanges={} complete={}{}",
                 partition.topicPartition(),
                 bytes,
                 damagedOffsets.size(),
-                why.isEmpty());
-        result.complete(new Verified(partition.topicPartition(), bytes, List.copyOf(damagedOffsets), why));
+                why.isEmpty(),
+                loss.isEmpty() ? "" : " lacksRecords=" + loss);
+        result.complete(
+                new Verified(partition.topicPartition(), bytes, List.copyOf(damagedOffsets), why, loss, replicas > 1));
     }
 }

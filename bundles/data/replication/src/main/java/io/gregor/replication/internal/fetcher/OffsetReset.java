@@ -1,6 +1,7 @@
 package io.gregor.replication.internal.fetcher;
 
 import com.yammer.metrics.core.Meter;
+import io.gregor.internal.storage.IncompleteReplicas.Hole;
 import io.gregor.internal.storage.RemoteLogs;
 import io.gregor.replication.internal.partition.FollowerLog;
 import java.io.BufferedReader;
@@ -60,6 +61,25 @@ final class OffsetReset {
                 log.truncateFullyAndStartAt(leaderStart);
             }
         }
+    }
+
+    /**
+     * Prepares a log with a hole for its first fetch. Only a response proves that the elected leader is not incomplete
+     * too. Committed records that it lacks are set aside first, as after any election.
+     */
+    void closeHole(Hole hole) throws IOException {
+        long leaderStart = listOffset(ListOffsetsRequest.EARLIEST_TIMESTAMP).offset();
+        FollowerLog.Position before;
+        do {
+            before = log.position();
+            OffsetAndEpoch end = leader.endOfEpoch(partition, log.leaderEpoch(), before.lastEpoch());
+            if (end.offset() < 0) {
+                log.truncateTo(listOffset(ListOffsetsRequest.LATEST_TIMESTAMP).offset());
+            } else {
+                log.truncateDivergence(end.epoch(), end.offset());
+            }
+        } while (!log.position().equals(before));
+        log.closeHole(hole, leaderStart);
     }
 
     /** Skips the remote records, and takes their epochs and producers from remote storage (KIP-405). */

@@ -1,11 +1,13 @@
 package io.gregor.replication.internal.fetcher;
 
+import io.gregor.internal.storage.IncompleteReplicas.Hole;
 import io.gregor.replication.internal.fetcher.FetchStatus.Condition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
@@ -136,6 +138,9 @@ public final class ReplicaFetcher implements AutoCloseable {
         for (PartitionFetchState state : new ArrayList<>(active)) {
             try {
                 long delayMs = delayMs(state, nowMs);
+                if (delayMs == 0 && !closeHole(state)) {
+                    delayMs = RECHECK_MS;
+                }
                 if (delayMs > 0) {
                     session.remove(state);
                     nextDueMs = Math.min(nextDueMs, delayMs);
@@ -147,6 +152,22 @@ public final class ReplicaFetcher implements AutoCloseable {
             }
         }
         return nextDueMs;
+    }
+
+    /** Returns whether the log is without a hole now. */
+    private boolean closeHole(PartitionFetchState state) {
+        Optional<Hole> hole = state.log().hole();
+        try {
+            if (hole.isPresent()) {
+                new OffsetReset(context, leader, state.log()).closeHole(hole.get());
+            }
+            return true;
+        } catch (ApiException e) {
+            retry(state, e);
+        } catch (IOException e) {
+            retry(state, new NetworkException(e.getMessage()));
+        }
+        return false;
     }
 
     private void request(PartitionFetchState state) {

@@ -81,16 +81,26 @@ public final class DirectoryAssignments implements AutoCloseable {
         }
     }
 
+    /** Whether the controller passes over a replica with this assigned directory in all elections. */
+    public boolean isLost(Uuid assigned) {
+        return !isOnline(assigned);
+    }
+
+    /** Whether the metadata version lets a broker report directories. */
+    public boolean isSupported() {
+        return image.get()
+                .features()
+                .metadataVersion()
+                .filter(MetadataVersion::isDirectoryAssignmentSupported)
+                .isPresent();
+    }
+
     private boolean isOnline(Uuid directory) {
         return DirectoryId.reserved(directory) ? !directory.equals(DirectoryId.LOST) : logs.onlineLogDirId(directory);
     }
 
     private void report(TopicIdPartition partition, Uuid directory, Runnable onConfirmed) {
-        if (image.get()
-                .features()
-                .metadataVersion()
-                .filter(MetadataVersion::isDirectoryAssignmentSupported)
-                .isPresent()) {
+        if (isSupported()) {
             sendAssignment(partition, directory, "Applying metadata delta", onConfirmed);
         }
     }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.replication.LogDirMoves;
 import io.gregor.internal.replication.LogDirMoves.Move;
+import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.replication.internal.fetcher.FetcherMetrics;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.Partition;
@@ -18,12 +19,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.apache.kafka.server.quota.ReplicaQuota;
@@ -45,6 +48,7 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
 
     private final Partitions partitions;
     private final LogManager logs;
+    private final IncompleteReplicas incomplete;
     private final DirectoryAssignments assignments;
     private final ReplicaQuota quota;
     private final int threadCount;
@@ -72,6 +76,7 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
             int maxBytes) {
         this.partitions = partitions;
         this.logs = broker.logs().manager();
+        this.incomplete = broker.logs().incomplete();
         this.assignments = assignments;
         this.quota = quota;
         this.threadCount = threadCount;
@@ -159,10 +164,20 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
                 || partition.logFor(-1, false).parentDir().equals(directory)) {
             return;
         }
+        if (waitsForRecords(partition)) {
+            throw new ReplicaNotAvailableException("the replica has lost records, and must copy them first");
+        }
         UnifiedLog futureLog = logs.getOrCreateLog(
                 topicPartition, false, true, Optional.of(partition.topicId()), logs.directoryId(directory));
         logs.abortAndPauseCleaning(topicPartition);
         start(partition, futureLog);
+    }
+
+    /** A move would copy a hole, and the directory that it reports would let the controller elect the replica. */
+    private boolean waitsForRecords(Partition partition) {
+        return incomplete
+                .find(new TopicIdPartition(partition.topicId(), partition.topicPartition()))
+                .isPresent();
     }
 
     private void requireUsable(TopicPartition topicPartition, String directory) {
@@ -208,7 +223,7 @@ public final class DirectoryMoves implements LogDirMoves, AutoCloseable {
 
     /** Resumes a move that a restart interrupted. Cleaning of the log has been paused since it was loaded. */
     public void resume(Partition partition) {
-        if (logs.getLog(partition.topicPartition(), true).isEmpty()) {
+        if (logs.getLog(partition.topicPartition(), true).isEmpty() || waitsForRecords(partition)) {
             return;
         }
         synchronized (lock) {

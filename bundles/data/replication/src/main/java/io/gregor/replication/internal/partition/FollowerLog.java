@@ -1,15 +1,20 @@
 package io.gregor.replication.internal.partition;
 
+import io.gregor.internal.storage.IncompleteReplicas;
+import io.gregor.internal.storage.IncompleteReplicas.Hole;
+import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.function.ToLongFunction;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.storage.log.UnexpectedAppendOffsetException;
@@ -79,12 +84,49 @@ public final class FollowerLog {
             return;
         }
         FollowerLog log = grant(partition);
+        if (log.hole().isPresent()) {
+            return;
+        }
         log.locked(partition.readLock(), SegmentGaps::first).ifPresent(gap -> {
             LOGGER.warn(
                     "records are missing behind the recovery point, and are fetched again: partition={} offset={}",
                     partition.topicPartition(),
                     gap);
             log.rewrite(any -> log.cut(any, gap));
+        });
+    }
+
+    /** Where segments were deleted. Such a log must not fetch, because the leader would take it into the ISR. */
+    public Optional<Hole> hole() {
+        return partition.broker().logs().incomplete().hole(partition.topicId(), partition.topicPartition());
+    }
+
+    /**
+     * Drops the records behind a hole, unless the leader has deleted the missing ones too. A compacted log starts over,
+     * because the leader may no longer have the tombstones for the records before the hole. A crash repeats all of it.
+     */
+    public void closeHole(Hole hole, long leaderStart) {
+        IncompleteReplicas incomplete = partition.broker().logs().incomplete();
+        TopicIdPartition id = new TopicIdPartition(partition.topicId(), partition.topicPartition());
+        rewrite(log -> {
+            Replica copy = new Replica(id, Replica.COPYING, Optional.of(hole));
+            incomplete.update(List.of(copy), List.of());
+            LOGGER.warn(
+                    "replica has lost records, and copies them from its leader: partition={} ({})",
+                    partition.topicPartition(),
+                    copy.evidence());
+            long start = Math.max(log.logStartOffset(), log.logSegments().get(0).baseOffset());
+            if (leaderStart < hole.endOffset()) {
+                if (log.config().compact || hole.offset() <= start) {
+                    restart(log, 0, 0);
+                } else {
+                    cut(log, hole.offset());
+                }
+            }
+            SegmentGaps.first(log).ifPresent(gap -> cut(log, gap));
+            Utils.flushDir(log.dir().toPath());
+            incomplete.update(List.of(new Replica(id, Replica.COPYING)), List.of());
+            return log;
         });
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.metadata.BrokerRegistration;
@@ -21,10 +22,10 @@ import org.apache.kafka.metadata.PartitionRegistration;
  *
  * @param brokerId the replica's broker
  * @param logs what that broker has reported
- * @param isIncomplete whether it has lost records; its directory then counts as offline although no disk has failed
+ * @param incomplete the brokers whose replicas have lost records; their directories count as offline although no disk has failed
  * @param localId this broker
  */
-record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, boolean isIncomplete, int localId) {
+record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, Set<Integer> incomplete, int localId) {
     /** A fetch or a throttled read this recent still describes the follower. */
     private static final long RECENT_MS = 5_000;
 
@@ -72,7 +73,8 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, bo
             return Optional.of(
                     observed(Kind.STOPPING, "it is in controlled shutdown", "start it again when it has stopped"));
         }
-        if (!isIncomplete && !broker.hasOnlineDir(partition.registration().directory(brokerId))) {
+        if (!incomplete.contains(brokerId)
+                && !broker.hasOnlineDir(partition.registration().directory(brokerId))) {
             return Optional.of(disk(true));
         }
         if (!partition.registration().hasLeader()) {
@@ -107,10 +109,26 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, bo
 
     private LagCause noLeader() {
         PartitionRegistration registration = partition.registration();
-        String candidates = Stream.of(registration.isr, registration.elr, registration.lastKnownElr)
+        if (Arrays.stream(registration.replicas).allMatch(incomplete::contains)) {
+            return observed(
+                    Kind.NO_LEADER,
+                    "the partition has no replica with all records, and not even an unclean election finds a leader",
+                    "stop the broker and put the disk or the files back; or run replica:accept --all there, which says"
+                            + " what would be lost");
+        }
+        Optional<int[]> awaited = Stream.of(registration.isr, registration.elr, registration.lastKnownElr)
                 .filter(ids -> ids.length > 0)
-                .findFirst()
-                .map(ids -> Arrays.stream(ids)
+                .findFirst();
+        if (awaited.filter(ids -> Arrays.stream(ids).allMatch(incomplete::contains))
+                .isPresent()) {
+            return observed(
+                    Kind.NO_LEADER,
+                    "the replicas that were in sync have lost records, and the others may lack committed ones",
+                    "put the disk or the files back; or start a broker with another replica, and accept the loss of"
+                            + " what that lacks: kafka-leader-election.sh --election-type UNCLEAN");
+        }
+        String candidates = awaited.map(ids -> Arrays.stream(ids)
+                        .filter(id -> !incomplete.contains(id))
                         .sorted()
                         .mapToObj(Integer::toString)
                         .collect(Collectors.joining(" or ", "broker ", "")))

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataDelta;
@@ -184,7 +185,6 @@ public final class ClusterReplicas implements ReplicationView {
                 .filter(offset -> offset >= 0);
         Optional<Long> lag = leader.endOffset(name).flatMap(leaderEnd -> end.map(own -> Math.max(0, leaderEnd - own)));
         List<ReplicaProblem> problems = List.copyOf(found.of(partition.replica(id)));
-        boolean isIncomplete = problems.stream().anyMatch(one -> one.kind() == ReplicaProblem.Kind.INCOMPLETE);
         return new ReplicaStatus(
                 id,
                 partition.broker(id).flatMap(BrokerRegistration::rack),
@@ -194,8 +194,19 @@ public final class ClusterReplicas implements ReplicationView {
                 unboxed(lag),
                 PartitionMetadata.isInSync(partition.registration(), id)
                         ? Optional.empty()
-                        : Optional.of(explain(new CauseRules(partition, id, logs, isIncomplete, localId), end, found)),
+                        : Optional.of(explain(
+                                new CauseRules(partition, id, logs, incomplete(partition, found), localId),
+                                end,
+                                found)),
                 problems);
+    }
+
+    private static Set<Integer> incomplete(PartitionMetadata partition, Found found) {
+        return Arrays.stream(partition.registration().replicas)
+                .filter(id -> found.of(partition.replica(id)).stream()
+                        .anyMatch(one -> one.kind() == ReplicaProblem.Kind.INCOMPLETE))
+                .boxed()
+                .collect(Collectors.toSet());
     }
 
     private ReplicaStatus.OutOfSync explain(CauseRules rules, Optional<Long> end, Found found) {

@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /** Reports this broker's replicas that have lost records. Immutable; any thread. */
 public record LossProblems(IncompleteReplicas incomplete, LostRecords lost) implements ReplicaProblems.Source {
     private static final String COPIES = "wait while it copies the records from the leader";
-    private static final String WAITS = "start a broker with another replica, or put the disk or the folder back;"
+    private static final String WAITS = "put the disk or the files back, or start another replica if there is one;"
             + " otherwise run replica:accept --all on that broker, which says what would be lost";
 
     @Override

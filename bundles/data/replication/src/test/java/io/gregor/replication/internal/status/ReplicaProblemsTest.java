@@ -87,6 +87,36 @@ class ReplicaProblemsTest extends StatusFixture {
         }
     }
 
+    @Test
+    void anOnlyReplicaThatIsIncompleteIsNotAdvisedToHoldAnElection() {
+        begin(List.of(FOLLOWER), List.of(FOLLOWER));
+        loseRecordsAsLastLeader(FOLLOWER);
+
+        assertThat(partitionOn(OTHER)
+                        .replicas()
+                        .get(0)
+                        .outOfSync()
+                        .orElseThrow()
+                        .cause()
+                        .remedy())
+                .contains("replica:accept")
+                .doesNotContain("UNCLEAN", "bring");
+    }
+
+    @Test
+    void nobodyIsAdvisedToBringBackABrokerThatRunsWithAnIncompleteReplica() {
+        begin(List.of(1, 2), List.of(1));
+        loseRecordsAsLastLeader(LEADER);
+
+        assertThat(causeOn(OTHER).remedy()).contains("UNCLEAN").doesNotContain("bring");
+    }
+
+    private void loseRecordsAsLastLeader(int brokerId) {
+        apply(change().setLeader(-1).setIsr(List.of()).setEligibleLeaderReplicas(List.of(brokerId)));
+        ReplicaProblem loss = new ReplicaProblem(ReplicaProblem.Kind.INCOMPLETE, OptionalLong.empty(), "", "");
+        problems.get(brokerId).add(out -> out.accept(new TopicIdPartition(topicId, ORDERS), loss));
+    }
+
     private void report(int brokerId, Uuid id) {
         problems.get(brokerId).add(out -> out.accept(new TopicIdPartition(id, ORDERS), DAMAGE));
     }

@@ -168,7 +168,7 @@ public final class PartitionText {
         List<String> notes = new ArrayList<>();
         for (LogVerifier.Verified log : logs) {
             boolean isDamaged = !log.damagedOffsets().isEmpty();
-            String otherwise = log.failure().isEmpty() ? "whole" : "incomplete";
+            String otherwise = log.failure().isEmpty() && log.loss().isEmpty() ? "whole" : "incomplete";
             table.add(
                     log.partition().topic(),
                     log.partition().partition(),
@@ -178,8 +178,16 @@ public final class PartitionText {
             if (!log.failure().isEmpty()) {
                 notes.add(log.partition() + " was not read to its end: " + log.failure());
             }
+            if (!log.loss().isEmpty()) {
+                notes.add(log.partition() + " lacks records: " + log.loss());
+            }
+            if (isDamaged && !log.hasOtherReplica()) {
+                notes.add(log.partition()
+                        + " has no other replica to heal it; see docs/operate/recover.md#what-is-not-healed");
+            }
         }
-        if (logs.stream().anyMatch(log -> !log.damagedOffsets().isEmpty())) {
+        if (logs.stream()
+                .anyMatch(log -> log.hasOtherReplica() && !log.damagedOffsets().isEmpty())) {
             notes.add("damage is healed from another replica; replica:list --problems shows what is left");
         }
         return table.withNotesBelow(notes);
