@@ -15,15 +15,20 @@ import io.gregor.itest.faults.hosts.Health;
 import io.gregor.itest.faults.hosts.Victims;
 import io.gregor.itest.faults.mistakes.LogFiles.Batch;
 import io.gregor.testkit.Commands;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 
 /** Owned by the thread of the faults. Destroys data of one node that other nodes still have. */
@@ -39,6 +44,8 @@ public final class Mistakes implements Part {
         return List.of(
                 new Fault("folder-deleted", Mistakes::deleteFolder, Needs.FULL_ISRS_AND_NO_CHANGE),
                 new Fault("empty-disk", Mistakes::emptyDisk, Needs.FULL_ISRS_AND_NO_CHANGE),
+                new Fault("segments-deleted", Mistakes::deleteSegments, Needs.FULL_ISRS_AND_NO_CHANGE),
+                new Fault("new-disk-in-move", Mistakes::replaceDiskInAMove, Needs.FULL_ISRS_AND_NO_CHANGE),
                 new Fault("flipped-bit", this::flipBit, Needs.FULL_ISRS_AND_NO_CHANGE));
     }
 
@@ -80,15 +87,91 @@ public final class Mistakes implements Part {
         });
     }
 
+    /** The node loses the oldest segments of one topic, a middle one of another and one of the load, and then leads. */
+    private static Effect deleteSegments(Testbed testbed, Random random) {
+        List<Node> nodes = Victims.all(testbed, random).subList(0, 2);
+        Node victim = nodes.get(0);
+        ScratchTopic oldest = ScratchTopic.ofFault(testbed, "oldest", nodes, Map.of("segment.ms", "1"));
+        ScratchTopic middle = ScratchTopic.ofFault(testbed, "middle", nodes, Map.of("segment.ms", "1"));
+        List<TopicPartition> ofLoad = replicasOf(testbed, victim);
+        victim.stop();
+        List<Path> deleted =
+                new ArrayList<>(closedSegments(victim, oldest.partition()).subList(0, random.nextInt(1, 4)));
+        deleted.add(closedSegments(victim, middle.partition()).get(random.nextInt(1, 4)));
+        List<Path> others = ofLoad.stream()
+                .flatMap(one -> closedSegments(victim, one).stream())
+                .toList();
+        double place = random.nextDouble();
+        others.stream().skip((long) (place * others.size())).findFirst().ifPresent(deleted::add);
+        String ending = random.nextBoolean() ? ".log" : ".*";
+        deleted.forEach(file -> Commands.sh("rm " + file.toString().replaceFirst("[.]log$", ending)));
+        return new Effect(
+                victim + " loses "
+                        + deleted.stream()
+                                .map(victim.dataDirectory()::relativize)
+                                .toList(),
+                () -> {
+                    victim.start();
+                    new Health(testbed).requireWhole();
+                    for (ScratchTopic topic : List.of(oldest, middle)) {
+                        Steps.withinAFault().await(victim + " as the leader of " + topic.partition(), () -> {
+                            Waits.get(testbed.admin()
+                                    .electLeaders(ElectionType.PREFERRED, Set.of(topic.partition()))
+                                    .partitions());
+                            assertLeads(testbed, victim, topic.partition());
+                        });
+                        topic.check();
+                        topic.delete();
+                    }
+                });
+    }
+
+    private static List<Path> closedSegments(Node node, TopicPartition partition) {
+        Path folder = node.logDirectoryOf(partition).orElseThrow().resolve(partition.toString());
+        File[] all = folder.toFile().listFiles((parent, name) -> name.endsWith(".log"));
+        return Stream.of(all).map(File::toPath).sorted().limit(all.length - 1).toList();
+    }
+
+    private static void assertLeads(Testbed testbed, Node node, TopicPartition partition) {
+        assertThat(new Health(testbed).partitions().get(partition).leader())
+                .isNotNull()
+                .returns(node.id(), leader -> leader.id());
+    }
+
+    /** The target is down when the move begins, so the move cannot end before the disk is replaced. */
+    private static Effect replaceDiskInAMove(Testbed testbed, Random random) {
+        List<Node> nodes = Victims.all(testbed, random);
+        Node target = nodes.get(0);
+        ScratchTopic topic = ScratchTopic.ofFault(testbed, "moved", nodes.subList(1, 2), Map.of());
+        var move = Map.of(topic.partition(), Optional.of(new NewPartitionReassignment(List.of(target.id()))));
+        Steps steps = Steps.withinAFault();
+        target.stop();
+        steps.await(
+                "the start of the move",
+                () -> Waits.get(
+                        testbed.admin().alterPartitionReassignments(move).all()));
+        return new Effect(replaceDisk(target, random) + " while " + topic.partition() + " moves there", () -> {
+            target.start();
+            new Health(testbed).requireWhole();
+            steps.await("the end of the move", () -> assertLeads(testbed, target, topic.partition()));
+            topic.check();
+            topic.delete();
+        });
+    }
+
+    private static String replaceDisk(Node stopped, Random random) {
+        Path disk = stopped.logDirectories()
+                .get(random.nextInt(stopped.logDirectories().size()));
+        Commands.sh("find %s -mindepth 1 -delete".formatted(disk));
+        stopped.format();
+        return stopped + ", " + stopped.home().relativize(disk) + " is emptied and formatted";
+    }
+
     /** On a node with one log directory, the metadata log goes too. */
     private static Effect emptyDisk(Testbed testbed, Random random) {
         Node node = Victims.one(testbed, random);
-        Path disk =
-                node.logDirectories().get(random.nextInt(node.logDirectories().size()));
         node.stop();
-        Commands.sh("find %s -mindepth 1 -delete".formatted(disk));
-        node.format();
-        return new Effect(node + ", " + node.home().relativize(disk) + " is emptied and formatted", () -> {
+        return new Effect(replaceDisk(node, random), () -> {
             node.start();
             new Health(testbed).requireWhole();
         });
