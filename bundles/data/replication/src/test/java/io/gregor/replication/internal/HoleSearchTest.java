@@ -2,7 +2,6 @@ package io.gregor.replication.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.internal.replication.Reassignment.Copy;
 import java.nio.file.Files;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
