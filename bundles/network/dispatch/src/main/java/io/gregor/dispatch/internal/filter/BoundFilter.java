@@ -184,9 +184,7 @@ public final class BoundFilter {
     /** Whether both are the same service, or one component in two versions. A request passes only one of them. */
     boolean isVersionOf(BoundFilter other) {
         return reference.equals(other.reference)
-                || (!order.name().isEmpty()
-                        && order.place() == other.order.place()
-                        && !Objects.equals(bundle, other.bundle));
+                || (order.isSameComponent(other.order) && !Objects.equals(bundle, other.bundle));
     }
 
     /** Whether a processor may call it. Its activation could block. */

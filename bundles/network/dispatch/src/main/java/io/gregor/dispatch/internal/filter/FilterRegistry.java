@@ -211,8 +211,7 @@ public final class FilterRegistry {
 
     @GuardedBy("this")
     private BoundFilter bind(ServiceReference<?> reference, FilterKind kind) {
-        BoundFilter filter =
-                new BoundFilter(reference, kind, source, FilterOrder.of(reference, bound), watchdog.clockNs());
+        BoundFilter filter = new BoundFilter(reference, kind, source, FilterOrder.of(reference), watchdog.clockNs());
         filter.onIdle(() -> onChange.run());
         return filter;
     }

@@ -112,7 +112,7 @@ class FilterWatchdogTest {
                 new FakeReference<>(1, 0, Map.of("api.key", HEARTBEAT, "filter.limit.ms", 700), null),
                 FilterKind.REQUESTS,
                 node.filters,
-                new FilterOrder(0, 1, 1, "", ""),
+                new FilterOrder(0, 1, "", ""),
                 node.filters.nowNs::get);
         assertThat(watchdog.check(0)).isEqualTo(FilterWatchdog.NO_LIMIT);
 
@@ -211,7 +211,7 @@ class FilterWatchdogTest {
                 new FakeReference<>(1, 0, Map.of("api.key", HEARTBEAT), null),
                 FilterKind.REQUESTS,
                 node.filters,
-                new FilterOrder(0, 1, 1, "", ""),
+                new FilterOrder(0, 1, "", ""),
                 node.filters.nowNs::get);
     }
 
