@@ -11,6 +11,7 @@ import io.gregor.handlers.data.internal.PlainAppends;
 import io.gregor.handlers.data.internal.ProduceResponseBuilder;
 import io.gregor.handlers.data.internal.RecordFiltering;
 import io.gregor.handlers.data.internal.TransactionalBatches;
+import io.gregor.handlers.data.internal.WholeRefusal;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.dispatch.RecordFilters;
@@ -150,8 +151,16 @@ public final class ProduceHandler implements InlineHandler {
             if (filters == null) {
                 store();
             } else {
-                FilteredWrites.filter(filters, replicas, accepted, this::store);
+                FilteredWrites.filter(filters, replicas, accepted, this::storeFiltered);
             }
+        }
+
+        private void storeFiltered() {
+            TopicPartition refused = WholeRefusal.apply(context, replicas, accepted);
+            if (refused != null) {
+                builder.putFirst(refused);
+            }
+            store();
         }
 
         private void store() {

@@ -2,6 +2,7 @@ package io.gregor.handlers.data.internal;
 
 import io.gregor.internal.replication.Replicas.KnownLeader;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -56,6 +57,16 @@ public final class ProduceResponseBuilder {
         PartitionProduceResponse entry = entry(partition);
         topic.partitionResponses().add(entry);
         awaited.add(entry);
+    }
+
+    /** Moves a partition to the start of the response. */
+    public void putFirst(TopicPartition partition) {
+        data.responses().sort(Comparator.comparing(topic -> !topic.name().equals(partition.topic())));
+        data.responses()
+                .iterator()
+                .next()
+                .partitionResponses()
+                .sort(Comparator.comparing(entry -> entry.index() != partition.partition()));
     }
 
     private static PartitionProduceResponse entry(int partition) {
