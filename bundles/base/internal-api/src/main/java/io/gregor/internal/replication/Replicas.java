@@ -50,6 +50,7 @@ public interface Replicas {
      * @param guard the guard of a verified transaction; {@link VerificationGuard#SENTINEL} if nothing was verified
      * @param transactionVersion for a marker, the protocol version of the transaction that it ends; otherwise 0
      * @param refusal a filter's verdict, with which the append fails unless the batch is stored already
+     * @param sentBytes the size of the records before any filter
      */
     record PartitionRecords(
             TopicIdPartition partition,
@@ -57,7 +58,19 @@ public interface Replicas {
             VerificationGuard guard,
             short transactionVersion,
             @Nullable RecordValidationException refusal,
-            boolean hasGaps) {
+            boolean hasGaps,
+            int sentBytes) {
+        /** Records of the size in which they were sent. */
+        public PartitionRecords(
+                TopicIdPartition partition,
+                MemoryRecords records,
+                VerificationGuard guard,
+                short transactionVersion,
+                @Nullable RecordValidationException refusal,
+                boolean hasGaps) {
+            this(partition, records, guard, transactionVersion, refusal, hasGaps, records.sizeInBytes());
+        }
+
         /** Records of which no filter has dropped one. */
         public PartitionRecords(
                 TopicIdPartition partition,
@@ -70,7 +83,7 @@ public interface Replicas {
 
         /** The same records, of which a filter has dropped some. */
         public PartitionRecords withGaps() {
-            return new PartitionRecords(partition, records, guard, transactionVersion, refusal, true);
+            return new PartitionRecords(partition, records, guard, transactionVersion, refusal, true, sentBytes);
         }
 
         /** Records that need no transaction verification. */
@@ -80,12 +93,12 @@ public interface Replicas {
 
         /** The same records with the guard of their verified transaction. */
         public PartitionRecords guardedBy(VerificationGuard verified) {
-            return new PartitionRecords(partition, records, verified, transactionVersion, refusal, hasGaps);
+            return new PartitionRecords(partition, records, verified, transactionVersion, refusal, hasGaps, sentBytes);
         }
 
         /** What the record filters have made of these records. */
         public PartitionRecords filtered(MemoryRecords changed, @Nullable RecordValidationException verdict) {
-            return new PartitionRecords(partition, changed, guard, transactionVersion, verdict);
+            return new PartitionRecords(partition, changed, guard, transactionVersion, verdict, false, sentBytes);
         }
     }
 

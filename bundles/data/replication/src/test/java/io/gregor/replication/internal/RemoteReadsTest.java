@@ -214,6 +214,34 @@ class RemoteReadsTest {
     }
 
     @Test
+    void aSearchByTimestampPassesEmptyBatchesInBothTiers() throws Exception {
+        start(Map.of());
+        long startMs = TestRecords.START_MS + 100;
+        long base = broker.log(ONE).logEndOffset();
+        for (int i = 0; i < 6; i++) {
+            TimeSearchTest.write(broker, ONE, startMs + i);
+            TimeSearchTest.writeEmpty(broker, ONE, startMs + 50);
+            broker.log(ONE).roll();
+            if (i == 2) {
+                broker.tier(ONE);
+            }
+        }
+
+        for (int i = 0; i <= 6; i++) {
+            CompletableFuture<ListOffsetsPartitionResponse> found = new CompletableFuture<>();
+            broker.replicas.findOffsets(
+                    List.of(new OffsetQuery(ONE.topicPartition(), startMs + i, -1)),
+                    FetchIsolation.HIGH_WATERMARK,
+                    true,
+                    (short) 10,
+                    0,
+                    topics ->
+                            found.complete(topics.iterator().next().partitions().get(0)));
+            assertThat(found.join().offset()).isEqualTo(i < 6 ? base + 2L * i : -1);
+        }
+    }
+
+    @Test
     void aReadThatTimesOutReturnsNoRecords() throws Exception {
         start(Map.of("remote.fetch.max.wait.ms", "30"));
         holdReads();

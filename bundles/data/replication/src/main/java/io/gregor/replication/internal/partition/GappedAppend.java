@@ -1,9 +1,12 @@
 package io.gregor.replication.internal.partition;
 
+import io.gregor.internal.replication.Replicas.PartitionRecords;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -23,7 +26,6 @@ import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogValidator;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
-import org.apache.kafka.storage.internals.log.VerificationGuard;
 
 /**
  * Appends a producer's batch from which a filter has dropped records. It keeps its range of offsets and sequences, as
@@ -35,7 +37,8 @@ final class GappedAppend {
 
     /** The batch is no duplicate, and not transactional. */
     static LogAppendInfo append(
-            UnifiedLog log, MemoryRecords gapped, int leaderEpoch, Time time, LogValidator.MetricsRecorder faults) {
+            UnifiedLog log, PartitionRecords one, int leaderEpoch, Time time, LogValidator.MetricsRecorder faults) {
+        MemoryRecords gapped = one.records();
         RecordBatch batch = gapped.firstBatch();
         List<Record> kept = Utils.toList(batch);
         LogConfig config = log.config();
@@ -72,13 +75,8 @@ final class GappedAppend {
                     .prepareUpdate(batch.producerId(), AppendOrigin.CLIENT)
                     .append(placed.firstBatch(), Optional.empty());
         }
-        LogAppendInfo appended = log.appendAsLeader(
-                placed,
-                leaderEpoch,
-                AppendOrigin.RAFT_LEADER,
-                RequestLocal.noCaching(),
-                VerificationGuard.SENTINEL,
-                (short) 0);
+        LogAppendInfo appended =
+                ResizedAppend.append(log, one, placed, leaderEpoch, AppendOrigin.RAFT_LEADER, RequestLocal.noCaching());
         if (config.messageTimestampType == TimestampType.LOG_APPEND_TIME) {
             appended.setLogAppendTime(nowMs);
         }
@@ -106,7 +104,26 @@ final class GappedAppend {
         }
     }
 
-    /** Nobody has checked the producer's timestamp, and one in the future would hold up retention. */
+    /**
+     * An empty batch stays near the time of its neighbours, so that a search by time seldom enters its segment in vain.
+     * Nobody has checked the producer's timestamp: one in the future would hold up retention, and one long ago would
+     * make the log forget the producer.
+     */
+    private static long timestampOfEmpty(UnifiedLog log, RecordBatch batch, long nowMs) {
+        if (log.config().messageTimestampType == TimestampType.LOG_APPEND_TIME
+                || batch.maxTimestamp() < 0
+                || nowMs - batch.maxTimestamp() > log.config().messageTimestampBeforeMaxMs) {
+            return nowMs;
+        }
+        try {
+            return Math.min(
+                    nowMs, Math.max(batch.maxTimestamp(), log.activeSegment().maxTimestampSoFar()));
+        } catch (IOException unreadable) {
+            throw new KafkaStorageException(
+                    "the time index of partition=" + log.topicPartition() + " cannot be read", unreadable);
+        }
+    }
+
     private static MemoryRecords empty(UnifiedLog log, RecordBatch batch, int leaderEpoch, long nowMs) {
         TimestampType type = log.config().messageTimestampType;
         ByteBuffer bytes = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
@@ -120,7 +137,7 @@ final class GappedAppend {
                 log.logEndOffset() + batch.lastOffset(),
                 leaderEpoch,
                 type,
-                nowMs,
+                timestampOfEmpty(log, batch, nowMs),
                 false,
                 false);
         return MemoryRecords.readableRecords(bytes.flip());

@@ -59,7 +59,8 @@ public final class PartitionAppends {
             if (log == null) {
                 throw notLeader(partition);
             }
-            LogAppendSummary stored = one.refusal() != null || one.hasGaps() ? stored(log, records.firstBatch()) : null;
+            boolean isFiltered = one.refusal() != null || one.hasGaps() || one.sentBytes() != records.sizeInBytes();
+            LogAppendSummary stored = isFiltered ? stored(log, records.firstBatch()) : null;
             if (stored != null) {
                 return stored;
             }
@@ -78,7 +79,7 @@ public final class PartitionAppends {
             try {
                 appended = appendToLog(partition, log, leadership.leaderEpoch(), one, origin, local);
             } catch (OutOfOrderSequenceException outOfOrder) {
-                stored = one.hasGaps() ? null : stored(log, records.firstBatch()); // with gaps: looked up above
+                stored = isFiltered ? null : stored(log, records.firstBatch()); // if filtered: looked up above
                 if (stored == null) {
                     throw outOfOrder;
                 }
@@ -112,12 +113,12 @@ public final class PartitionAppends {
         return one.hasGaps()
                 ? GappedAppend.append(
                         log,
-                        one.records(),
+                        one,
                         leaderEpoch,
                         partition.broker().time(),
                         UnifiedLog.newValidatorMetricsRecorder(
                                 partition.broker().logs().topicStats().allTopicsStats()))
-                : log.appendAsLeader(one.records(), leaderEpoch, origin, local, one.guard(), one.transactionVersion());
+                : ResizedAppend.append(log, one, one.records(), leaderEpoch, origin, local);
     }
 
     /** The earlier append of this batch, if any. A producer must learn of it, whatever a filter says of the retry. */

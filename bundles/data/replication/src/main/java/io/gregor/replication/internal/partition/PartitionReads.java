@@ -230,7 +230,7 @@ public final class PartitionReads {
                 return new OffsetResultHolder(
                         new TimestampAndOffset(RecordBatch.NO_TIMESTAMP, visibleEnd, Optional.of(leaderEpoch)));
             }
-            OffsetResultHolder holder = log.fetchOffsetByTimestamp(timestamp, remote);
+            OffsetResultHolder holder = TimeSearch.find(log, timestamp, remote);
             holder.maybeOffsetsError(lagging);
             holder.lastFetchableOffset(Optional.of(visibleEnd));
             return holder;

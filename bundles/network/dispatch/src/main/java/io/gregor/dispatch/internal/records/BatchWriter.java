@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
@@ -35,6 +37,11 @@ final class BatchWriter {
                 || (batch.hasProducerId() && batch.baseSequence() < 0)) {
             throw new InvalidRecordException("the header does not fit records=" + sent + ": " + batch);
         }
+        long sizeBytes = records.stream().mapToLong(BatchWriter::sizeOf).sum();
+        if (sizeBytes > DecodedBatches.BATCH_LIMIT_BYTES) {
+            throw new RecordTooLargeException("the filters make the batch too large: sizeBytes=" + sizeBytes
+                    + " limitBytes=" + DecodedBatches.BATCH_LIMIT_BYTES + " when decompressed; send smaller batches");
+        }
         if (!records.isEmpty()) {
             return encode(batch, records, batch.lastOffset());
         }
@@ -49,7 +56,7 @@ final class BatchWriter {
                 batch.lastOffset(),
                 batch.partitionLeaderEpoch(),
                 TimestampType.CREATE_TIME,
-                RecordBatch.NO_TIMESTAMP,
+                batch.maxTimestamp(),
                 false,
                 false);
         return MemoryRecords.readableRecords(bytes.flip());
@@ -117,6 +124,10 @@ final class BatchWriter {
                 batch.partitionLeaderEpoch(),
                 capacity,
                 batch.deleteHorizonMs().orElse(RecordBatch.NO_TIMESTAMP));
+    }
+
+    private static long sizeOf(DecodedRecord record) {
+        return DefaultRecord.sizeInBytes(0, 0, record.rawKey(), record.rawValue(), record.rawHeaders());
     }
 
     /** Kafka's builder writes other buffers one byte at a time. */

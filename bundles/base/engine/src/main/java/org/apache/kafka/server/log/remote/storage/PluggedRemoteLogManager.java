@@ -2,8 +2,10 @@ package org.apache.kafka.server.log.remote.storage;
 
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -12,8 +14,10 @@ import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.record.internal.FileRecords.TimestampAndOffset;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.common.OffsetAndEpoch;
+import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
@@ -27,6 +31,7 @@ public final class PluggedRemoteLogManager extends RemoteLogManager {
     private static final ThreadLocal<Plugins> FOUND = new ThreadLocal<>();
 
     private final Set<RemoteLogSegmentId> condemned = ConcurrentHashMap.newKeySet();
+    private final Function<TopicPartition, Optional<UnifiedLog>> logs;
 
     /**
      * The plugin instances, not yet configured.
@@ -60,6 +65,7 @@ public final class PluggedRemoteLogManager extends RemoteLogManager {
                 topicStats,
                 metrics,
                 node.metadataEndpoint());
+        this.logs = logs;
     }
 
     /**
@@ -136,6 +142,33 @@ public final class PluggedRemoteLogManager extends RemoteLogManager {
         }
         return new OffsetAndEpoch(
                 highest, log.leaderEpochCache().epochForOffset(highest).orElse(-1));
+    }
+
+    /** Kafka looks only into the first segment whose largest timestamp fits, which may be that of an empty batch. */
+    @Override
+    public Optional<TimestampAndOffset> findOffsetByTimestamp(
+            TopicPartition partition, long timestamp, long startOffset, LeaderEpochFileCache epochs)
+            throws RemoteStorageException, IOException {
+        Optional<TimestampAndOffset> found = super.findOffsetByTimestamp(partition, timestamp, startOffset, epochs);
+        UnifiedLog log = logs.apply(partition).orElse(null);
+        if (found.isPresent() || log == null || log.topicId().isEmpty()) {
+            return found;
+        }
+        NavigableSet<Long> ends = new TreeSet<>();
+        remoteLogMetadataManager()
+                .listRemoteLogSegments(new TopicIdPartition(log.topicId().get(), partition))
+                .forEachRemaining(segment -> {
+                    if (segment.maxTimestampMs() >= timestamp) {
+                        ends.add(segment.endOffset());
+                    }
+                });
+        for (long end : ends.tailSet(startOffset)) {
+            if (found.isPresent() || end + 1 >= log.localLogStartOffset()) {
+                break; // the caller searches the local segments
+            }
+            found = super.findOffsetByTimestamp(partition, timestamp, end + 1, epochs);
+        }
+        return found;
     }
 
     @Override
