@@ -36,6 +36,7 @@ final class BatchCheck {
     private final Map<FilteredRecord, Violation> bad = new LinkedHashMap<>();
     private int passed;
     private int unchecked;
+    private @Nullable String failure;
 
     /** Ends the check of a record whose schema is not at hand. */
     private static final class Pending extends RuntimeException {
@@ -94,6 +95,12 @@ final class BatchCheck {
             return true;
         } catch (Pending pending) {
             return putOff(record, pending.schema);
+        } catch (RuntimeException | LinkageError | StackOverflowError fault) {
+            if (contract.mode() != Mode.OBSERVE) {
+                throw fault;
+            }
+            failure = fault.getClass().getName(); // its message could quote the record
+            return putOff(record, null);
         }
     }
 
@@ -135,6 +142,8 @@ final class BatchCheck {
         contracts.count(client, topic, Verdict.UNCHECKED, unchecked);
         if (!bad.isEmpty()) {
             client.example(bad.values().iterator().next().reason());
+        } else if (failure != null) {
+            client.example("the check failed with " + failure);
         }
     }
 

@@ -7,18 +7,23 @@ import io.gregor.api.records.FiltersRecords;
 import io.gregor.api.records.RecordDecoder;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.api.records.WrittenRecords;
+import io.gregor.contracts.Contracts.Verdict;
 import io.gregor.contracts.format.Budget;
 import io.gregor.contracts.format.Violation;
+import io.gregor.shared.rules.Names;
+import io.gregor.shared.rules.Tally;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -52,11 +57,39 @@ public final class ContractFilter implements RecordFilter, TopicSettings, Record
         CompletableFuture<Contract> compiled = contracts.compiled(records.settings());
         if (compiled.isDone() && !compiled.isCompletedExceptionally()) {
             new BatchCheck(records, compiled.join(), contracts, deadLetters).proceed();
-        } else if (!compiled.isDone() || ContractKeys.mode(records.settings()) != Mode.OBSERVE) {
+        } else if (ContractKeys.mode(records.settings()) != Mode.OBSERVE) {
             records.suspend(
                     compiled, BatchCheck.WAIT, contract -> new BatchCheck(records, contract, contracts, deadLetters)
                             .proceed());
+        } else if (compiled.isDone()) {
+            countUnchecked(records, Utils.toList(records).size());
+        } else {
+            records.suspend(
+                    compiled.handle((contract, fault) -> Optional.ofNullable(contract))
+                            .completeOnTimeout(Optional.empty(), BatchCheck.WAIT.toMillis() / 2, TimeUnit.MILLISECONDS),
+                    BatchCheck.WAIT,
+                    found -> found.ifPresentOrElse(
+                            contract -> new BatchCheck(records, contract, contracts, deadLetters).proceed(),
+                            () -> countUnchecked(records, Utils.toList(records).size())));
         }
+    }
+
+    @Override
+    public boolean passesUnread(WrittenRecords batch, int count) {
+        boolean observes = ContractKeys.mode(batch.settings()) == Mode.OBSERVE;
+        if (observes) {
+            countUnchecked(batch, count);
+        }
+        return observes;
+    }
+
+    private void countUnchecked(WrittenRecords records, int count) {
+        String topic = records.partition().topic();
+        Tally.Counts client = contracts
+                .tally()
+                .own()
+                .of(topic, Names.principal(records.context()), records.context().clientId());
+        contracts.count(client, topic, Verdict.UNCHECKED, count);
     }
 
     @Override

@@ -54,6 +54,14 @@ class ContractFilterTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"observe", "reject", "dead-letter"})
+    void onlyAContractThatObservesPassesABatchUnread(String mode) {
+        settings.put(ContractKeys.MODE, mode);
+
+        assertThat(filter.passesUnread(batch(), 7)).isEqualTo(mode.equals("observe"));
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "key.startsWith('c-') && key.matches('^c-[0-9]+$')",

@@ -59,20 +59,41 @@ public final class Transforms implements AutoCloseable {
             FilteredRecords records,
             Consumer<FilteredRecord> remove,
             BiConsumer<FilteredRecord, String> unreadable) {
-        List<Transform> rules = parsed.get(records.settings());
-        if (rules == null) {
-            rules = direction.rules(records.settings());
-            parsed.put(records.settings(), rules);
-        }
         String principal = Names.principal(records.context());
         List<FilteredRecord> left = Utils.toList(records);
-        for (Transform rule : rules) {
+        for (Transform rule : rules(direction, records)) {
             if (rule.appliesTo(principal)) {
                 Run run = new Run(rule, records, remove, unreadable);
                 left.removeIf(record -> !run.keeps(record));
                 run.count(direction, principal);
             }
         }
+    }
+
+    /** Whether a producer's batch may be stored unread, because its rules only observe. They count it as unreadable. */
+    boolean passesUnread(FilteredRecords batch, int count) {
+        String principal = Names.principal(batch.context());
+        List<Transform> rules = rules(Direction.WRITE, batch).stream()
+                .filter(rule -> rule.appliesTo(principal))
+                .toList();
+        String topic = batch.partition().topic();
+        for (Transform rule : rules) {
+            Tally.Counts client = tally.own()
+                    .of(subject(topic, rule.name()), principal, batch.context().clientId());
+            client.example("partition=" + batch.partition().partition() + " in a batch that is too large or damaged");
+            client.add(UNREADABLE, count);
+            counter.add(count, topic, rule.name(), "unreadable");
+        }
+        return rules.stream().allMatch(rule -> rule.mode() == Transform.Mode.OBSERVE);
+    }
+
+    private List<Transform> rules(Direction direction, FilteredRecords records) {
+        List<Transform> rules = parsed.get(records.settings());
+        if (rules == null) {
+            rules = direction.rules(records.settings());
+            parsed.put(records.settings(), rules);
+        }
+        return rules;
     }
 
     /** One rule on one partition. Owned by the thread of the call. */

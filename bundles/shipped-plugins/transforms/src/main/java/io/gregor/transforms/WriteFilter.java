@@ -43,6 +43,11 @@ public final class WriteFilter implements RecordFilter, TopicSettings {
     }
 
     @Override
+    public boolean passesUnread(WrittenRecords batch, int count) {
+        return transforms.passesUnread(batch, count);
+    }
+
+    @Override
     public ConfigDef topicSettings() {
         return Direction.WRITE.definition();
     }

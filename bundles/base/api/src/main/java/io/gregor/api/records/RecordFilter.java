@@ -7,8 +7,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * service with the properties of {@link FiltersRecords}.
  *
  * <p>The node calls it after it has authorized the client, and never for a replica's fetch. Written records pass the
- * filters in descending order of {@code service.ranking}, and read records in reverse. A direction whose method is not
- * overridden costs nothing.
+ * filters in descending order of {@code service.ranking}, and read records in reverse. Equal rankings go by the bundle's
+ * symbolic name, and then by the component's name. A direction whose method is not overridden costs nothing.
  *
  * <p>Request handler threads call both methods, concurrently. A call that has to wait uses {@link
  * FilteredRecords#suspend}. A filter can see the same records more than once, because clients retry, and records that
@@ -23,6 +23,18 @@ public interface RecordFilter {
      * @param records one batch, valid during the call
      */
     default void filterWrite(WrittenRecords records) {}
+
+    /**
+     * Decides on a written batch that is too large to decode, or damaged. The node calls this instead of {@link
+     * #filterWrite}. A filter that only observes the topic should pass the batch, and count it.
+     *
+     * @param batch the partition, client and settings, without any record; valid during the call
+     * @param count the number of records that the batch claims to have, 0 or more
+     * @return true to leave the batch to the other filters and the log; false to refuse it
+     */
+    default boolean passesUnread(WrittenRecords batch, int count) {
+        return false;
+    }
 
     /**
      * Passes, changes or hides the records of one partition in a Fetch or ShareFetch response.

@@ -3,7 +3,7 @@
  * The classes named {@code Edited…} let a request filter change records, and need no running node.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.gregor.api.records;
 

@@ -46,6 +46,9 @@ final class PartitionExecution implements FilterCall.Owner {
     private boolean isPostponed;
     private boolean isLost;
 
+    /** Why a producer's batch cannot be decoded. */
+    private @Nullable ApiException unreadable;
+
     private record Running(FilterCall call, RecordsView view, DecodedBatches records) {}
 
     PartitionExecution(RecordExecution execution, RequestRecordFilters filters, Batches batches) {
@@ -129,7 +132,7 @@ final class PartitionExecution implements FilterCall.Owner {
             isPostponed = true;
             return Progress.FINISHED;
         }
-        if (decoded().visible().isEmpty()) {
+        if (decoded().visible().isEmpty() && unreadable == null) {
             return pass(filter);
         }
         FilterCall call = new FilterCall(filter, request, filters.registry(), this);
@@ -144,8 +147,28 @@ final class PartitionExecution implements FilterCall.Owner {
         Running begun = new Running(call, view, decoded());
         running = begun;
         return after(
-                begun,
-                call.run(filters.isWrite() ? () -> object.filterWrite(view) : () -> object.filterRead(view), true));
+                begun, call.run(filters.isWrite() ? () -> write(object, view) : () -> object.filterRead(view), true));
+    }
+
+    private void write(RecordFilter filter, RecordsView view) {
+        ApiException fault = unreadable;
+        if (fault == null) {
+            filter.filterWrite(view);
+            return;
+        }
+        Integer count = decoded().firstBatch().countOrNull();
+        if (!filter.passesUnread(view, count == null ? 0 : Math.max(0, count))) {
+            view.refuse(Errors.forException(fault), String.valueOf(fault.getMessage()));
+        }
+    }
+
+    private DecodedBatches decodeWritten() {
+        try {
+            return DecodedBatches.written(batches.records());
+        } catch (ApiException fault) {
+            unreadable = fault;
+            return DecodedBatches.unread(batches.records());
+        }
     }
 
     private @Nullable Progress after(Running ended, Outcome outcome) {
@@ -194,7 +217,7 @@ final class PartitionExecution implements FilterCall.Owner {
 
     private DecodedBatches decoded() {
         if (filters.isWrite()) {
-            decoded = decoded == null ? DecodedBatches.written(batches.records()) : decoded;
+            decoded = decoded == null ? decodeWritten() : decoded;
             return decoded;
         }
         fetched = fetched == null ? execution.budget().decode(batches) : fetched;
@@ -237,7 +260,9 @@ final class PartitionExecution implements FilterCall.Owner {
         MemoryRecords copy = MemoryRecords.readableRecords(
                 ByteBuffer.wrap(Utils.toArray(((MemoryRecords) batches.records()).buffer())));
         batches = new Batches(batches.partition(), copy, List.of(), batches.refusal(), batches.hasGaps());
-        if (decoded != null) {
+        if (decoded != null && unreadable != null) {
+            decoded = DecodedBatches.unread(copy);
+        } else if (decoded != null) {
             decoded.moveTo(copy);
         }
     }

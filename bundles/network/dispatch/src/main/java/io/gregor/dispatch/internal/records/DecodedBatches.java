@@ -103,6 +103,13 @@ public final class DecodedBatches {
         moved.records().forEach(record -> record.moveTo(copied.next()));
     }
 
+    /** Only the header of a producer's batch that {@link #written} has refused. */
+    public static DecodedBatches unread(Records records) {
+        DecodedBatches unread = new DecodedBatches((MemoryRecords) records, true);
+        unread.batches.add(new Batch(unread.source.firstBatch(), List.of(), false));
+        return unread;
+    }
+
     /** The records that no filter has hidden so far. */
     public List<FilteredRecord> visible() {
         return Collections.unmodifiableList(visible);
