@@ -90,6 +90,7 @@ public final class ContractFilter implements RecordFilter, TopicSettings, Record
                 .own()
                 .of(topic, Names.principal(records.context()), records.context().clientId());
         contracts.count(client, topic, Verdict.UNCHECKED, count);
+        client.example("a batch of " + count + " records could not be checked");
     }
 
     @Override

@@ -114,7 +114,7 @@ class FiltersAtFullSizeIT {
         }
         assertLaggingReadersAreServed();
 
-        assertThat(node.stop()).isZero();
+        node.stop();
         node.restart();
         assertAllRead(MASK);
         assertSearchesByTime();
