@@ -106,7 +106,7 @@ public final class DecodedBatches {
     /** Only the header of a producer's batch that {@link #written} has refused. */
     public static DecodedBatches unread(Records records) {
         DecodedBatches unread = new DecodedBatches((MemoryRecords) records, true);
-        unread.batches.add(new Batch(unread.source.firstBatch(), List.of(), false));
+        unread.add(unread.source.firstBatch(), List.of());
         return unread;
     }
 
