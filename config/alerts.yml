@@ -49,7 +49,7 @@ groups:
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires within 14 days. Run certificate:list there."
       - alert: GregorSettingNotApplied
-        expr: kafka_server_gregor_node_not_applied_config_count > 0
+        expr: kafka_server_gregor_node_failed_config_count > 0
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -65,6 +65,9 @@ class StoredValuesNeverStopAStartIT {
             for (String key : keys(INVALID)) {
                 assertThat(node.shell("config:show " + key).output()).containsIgnoringCase("not applied");
             }
+            await().atMost(GregorProcess.READY_LIMIT)
+                    .untilAsserted(() -> assertThat(node.shell("node:status").output())
+                            .containsPattern("stored settings are not applied: keys=.*max.connections.*\nready"));
             GregorProcess.Finished deletion = node.shell("config:unset " + String.join(" ", keys(all)));
             assertThat(deletion.status()).as(deletion.output()).isZero();
             assertThat(node.shell("config:show max.connections").output()).doesNotContainIgnoringCase("not applied");

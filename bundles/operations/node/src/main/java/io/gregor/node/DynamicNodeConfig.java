@@ -48,6 +48,7 @@ public final class DynamicNodeConfig {
     private final ServiceRegistrations services;
     private final Metrics metrics;
     private final MetricName notAppliedCount;
+    private final MetricName failedCount;
     private final Map<MetadataFeed, PublisherInstallation> publishers = new ConcurrentHashMap<>();
 
     /** Starts with the static configuration. */
@@ -67,6 +68,10 @@ public final class DynamicNodeConfig {
                 "not-applied-config-count", "gregor-node", "Stored settings that this node has not applied.");
         metrics.addMetric(notAppliedCount, (Gauge<Integer>)
                 (ignored, nowMs) -> live.notApplied().size());
+        this.failedCount = metrics.metricName(
+                "failed-config-count", "gregor-node", "Stored settings that this node should apply, and cannot.");
+        metrics.addMetric(failedCount, (Gauge<Integer>)
+                (ignored, nowMs) -> live.failedKeys().size());
     }
 
     /** Runs after the bind methods, so the services know the existing parts before their first call. */
@@ -83,6 +88,7 @@ public final class DynamicNodeConfig {
     void stop() {
         services.close();
         metrics.removeMetric(notAppliedCount);
+        metrics.removeMetric(failedCount);
         live.close();
         slot.leave(live.state());
     }

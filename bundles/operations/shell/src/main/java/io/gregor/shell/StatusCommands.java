@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.HeapBudget;
@@ -15,11 +16,12 @@ import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,9 @@ public final class StatusCommands implements CommandSet {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable HeapBudget heap;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LiveConfig config;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ServedMetadata metadata;
@@ -80,26 +85,32 @@ public final class StatusCommands implements CommandSet {
 
     /** The state comes last, and {@code ready} stands alone there: {@code gregor status} reads that line. */
     private String text(State state) {
-        Optional<QuorumMember> quorum = Optional.ofNullable(member);
         if (state.isReady()) {
-            return quorum.flatMap(QuorumMember::missingVote)
-                            .map(line -> Printable.of(line) + "\n")
-                            .orElse("")
-                    + Optional.ofNullable(metadata)
-                            .flatMap(served -> IgnoredGuards.of(served.image()).alert())
-                            .map(line -> line + "\n")
-                            .orElse("")
-                    + Stream.ofNullable(heap)
-                            .flatMap(budget -> budget.warnings().stream())
-                            .map(line -> Printable.of(line) + "\n")
-                            .collect(Collectors.joining())
+            return warnings().stream().map(line -> Printable.of(line) + "\n").collect(Collectors.joining())
                     + state.text();
         }
         return state.text()
-                + quorum.filter(known -> state.phase() == Phase.STARTING)
+                + Optional.ofNullable(member)
+                        .filter(known -> state.phase() == Phase.STARTING)
                         .flatMap(QuorumMember::obstacle)
                         .map(line -> "; " + Printable.of(line))
                         .orElse("");
+    }
+
+    /** What is wrong with a node that is ready. */
+    private List<String> warnings() {
+        List<String> lines = new ArrayList<>();
+        Optional.ofNullable(member).flatMap(QuorumMember::missingVote).ifPresent(lines::add);
+        Optional.ofNullable(metadata)
+                .flatMap(served -> IgnoredGuards.of(served.image()).alert())
+                .ifPresent(lines::add);
+        Optional.ofNullable(heap).map(HeapBudget::warnings).ifPresent(lines::addAll);
+        Optional.ofNullable(config)
+                .map(LiveConfig::failedKeys)
+                .filter(keys -> !keys.isEmpty())
+                .ifPresent(
+                        keys -> lines.add("stored settings are not applied: keys=" + keys + "; config:show says why"));
+        return lines;
     }
 
     private static boolean mayBecomeReady(State state) {

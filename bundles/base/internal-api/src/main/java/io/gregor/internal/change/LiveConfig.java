@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * {@code node}. Shared: any thread; no method blocks.
  */
 public interface LiveConfig {
+    /** The beginning of a reason in {@link #notApplied}, if nothing on this node uses the key. */
+    String NO_OWNER = "no owner: ";
+
     /** Returns the values in effect. As in Kafka, dynamic values take precedence over the overrides and the file. */
     NodeConfig current();
 
@@ -31,6 +34,14 @@ public interface LiveConfig {
      * keys without an owner.
      */
     Map<String, String> notApplied();
+
+    /** The keys of {@link #notApplied} that a part of this node should use. Others may be meant for other nodes. */
+    default List<String> failedKeys() {
+        return notApplied().entrySet().stream()
+                .filter(reason -> !reason.getValue().startsWith(NO_OWNER))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 
     /**
      * Changes settings of this node or of all nodes. The caller stores the change.

@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
@@ -31,9 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 final class EffectiveValues {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.CountedValues");
-    private static final String NO_OWNER = "no owner: no part of this node applies it while it runs";
+    private static final String NO_OWNER = LiveConfig.NO_OWNER + "no part of this node applies it while it runs";
 
-    private static final String NO_LISTENER = "no owner: there is no listener of this name";
+    private static final String NO_LISTENER = LiveConfig.NO_OWNER + "there is no listener of this name";
 
     private final ConfigLayers layers;
     private final ReconfigurableParts parts;
