@@ -63,6 +63,23 @@ class FollowerWithAHoleTest extends FetcherFixture {
         assertThat(incomplete().all()).containsExactly(new Replica(A, Replica.COPYING));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, delete", "1, delete", "1, compact"})
+    void setsAsideWhatItDropsBecauseTheLeaderMayHaveAHoleToo(long lost, String policy) throws IOException {
+        follower.configure(A, Map.of("cleanup.policy", policy));
+        lose(lost, ALL);
+        Path segment = follower.log(A).dir().toPath().resolve("%020d.log".formatted(2));
+        byte[] records = Files.readAllBytes(segment);
+
+        fetch(2);
+
+        try (Stream<Path> files = Files.walk(home)) {
+            assertThat(files.filter(file -> file.toString().endsWith("-stray/" + segment.getFileName())))
+                    .singleElement()
+                    .satisfies(kept -> assertThat(kept).hasBinaryContent(records));
+        }
+    }
+
     @Test
     void keepsItsRecordsUntilTheLeaderResponds() throws IOException {
         lose(1, ALL);

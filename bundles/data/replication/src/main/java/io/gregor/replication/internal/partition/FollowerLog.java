@@ -111,23 +111,31 @@ public final class FollowerLog {
         rewrite(log -> {
             Replica copy = new Replica(id, Replica.COPYING, Optional.of(hole));
             incomplete.update(List.of(copy), List.of());
+            String kept = leaderStart < hole.endOffset() ? dropFrom(log, hole) : "";
             LOGGER.warn(
-                    "replica has lost records, and copies them from its leader: partition={} ({})",
+                    "replica has lost records, and copies them from its leader: partition={} ({}){}",
                     partition.topicPartition(),
-                    copy.evidence());
-            long start = Math.max(log.logStartOffset(), log.logSegments().get(0).baseOffset());
-            if (leaderStart < hole.endOffset()) {
-                if (log.config().compact || hole.offset() <= start) {
-                    restart(log, 0, 0);
-                } else {
-                    cut(log, hole.offset());
-                }
-            }
+                    copy.evidence(),
+                    kept);
             SegmentGaps.first(log).ifPresent(gap -> cut(log, gap));
             Utils.flushDir(log.dir().toPath());
             incomplete.update(List.of(new Replica(id, Replica.COPYING)), List.of());
             return log;
         });
+    }
+
+    /** Sets the records aside first, because the leader may lack other segments. Returns where, for the log line. */
+    private String dropFrom(UnifiedLog log, Hole hole) throws IOException {
+        long start = Math.max(log.logStartOffset(), log.logSegments().get(0).baseOffset());
+        boolean startsOver = log.config().compact || hole.offset() <= start;
+        long first = startsOver ? start : hole.offset();
+        String kept = first < log.logEndOffset() ? " " + CommittedRecords.setAside(log, first) : "";
+        if (startsOver) {
+            restart(log, 0, 0);
+        } else {
+            cut(log, first);
+        }
+        return kept;
     }
 
     public Partition partition() {
