@@ -118,9 +118,11 @@ class BrokenPluginsIT {
     @Test
     void noBundleAtAll() throws Exception {
         Path there = deploy.resolve("plain.jar");
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(there))) {
+        Path part = deploy.resolve(".plain.part");
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(part))) {
             jar.putNextEntry(new JarEntry("some.txt"));
         }
+        Files.move(Folders.protect(part), there);
 
         await().atMost(LIMIT).untilAsserted(() -> assertThat(list()).contains("plain.jar", "it is not an OSGi bundle"));
         assertRefusedOnce("plain.jar", "it is not an OSGi bundle");
