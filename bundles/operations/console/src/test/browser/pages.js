@@ -76,8 +76,7 @@ function kcat(input, ...words) {
 }
 
 function exampleJar(name) {
-  const folder = `../../../../../examples/example-${name}/target`;
-  return join(folder, readdirSync(folder).find(file => /^example-.*(SNAPSHOT|\d)\.jar$/.test(file)));
+  return join(process.env.GREGOR_DIST, 'examples', `example-${name}.jar`);
 }
 
 function deployChecks() {
