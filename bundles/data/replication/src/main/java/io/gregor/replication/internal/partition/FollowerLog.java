@@ -117,7 +117,10 @@ public final class FollowerLog {
                     partition.topicPartition(),
                     copy.evidence(),
                     kept);
-            SegmentGaps.first(log).ifPresent(gap -> cut(log, gap));
+            var gap = SegmentGaps.first(log);
+            if (gap.isPresent()) {
+                cut(log, gap.orElseThrow());
+            }
             Utils.flushDir(log.dir().toPath());
             incomplete.update(List.of(new Replica(id, Replica.COPYING)), List.of());
             return log;
@@ -212,6 +215,9 @@ public final class FollowerLog {
             } else if (records.sizeInBytes() > 0) {
                 appendUpToDamage(log, records);
             }
+            if (highWatermark < log.highWatermark()) {
+                partition.formerHighWatermark = Math.max(partition.formerHighWatermark, log.highWatermark());
+            }
             boolean advanced = highWatermark != log.highWatermark()
                     && log.maybeUpdateHighWatermark(highWatermark).isPresent();
             if (startOffset > log.logStartOffset()) {
@@ -276,8 +282,17 @@ public final class FollowerLog {
         });
     }
 
-    private UnifiedLog cut(UnifiedLog log, long offset) {
+    /**
+     * An unread response may point into the part that is cut off. If that file grew again, the consumer would get other
+     * records, which no filter has seen. So the log continues in a new file, and such a response fails.
+     */
+    private UnifiedLog cut(UnifiedLog log, long offset) throws IOException {
+        long readableEnd = Math.max(log.highWatermark(), partition.formerHighWatermark);
         logs().truncateTo(Map.of(partition.topicPartition(), offset), false);
+        if (offset < readableEnd) {
+            log.roll();
+        }
+        partition.formerHighWatermark = Math.min(readableEnd, offset);
         return log;
     }
 
@@ -312,6 +327,7 @@ public final class FollowerLog {
                 offset,
                 startOffset);
         logs().truncateFullyAndStartAt(partition.topicPartition(), offset, false, Optional.of(startOffset));
+        partition.formerHighWatermark = 0;
         return log;
     }
 

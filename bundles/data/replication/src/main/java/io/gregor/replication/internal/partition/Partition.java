@@ -42,6 +42,9 @@ public final class Partition implements TopicPartitionLog {
     /** Guarded by the read-write lock. */
     private long truncations;
 
+    /** A new leader can lower the high watermark, but consumers may have read up to here. Written by the fetcher. */
+    volatile long formerHighWatermark;
+
     /** Whether a leader, this broker or another, was known since the log was opened. Guarded by the write lock. */
     private boolean hasHadLeader;
 
