@@ -44,12 +44,16 @@ class HeapBoundsTest {
     }
 
     @Test
-    void aRunawayLeavesACoordinatorRoomForAFailedBrokerUnlessThereIsNoOther() {
-        assertThat(fill(GROUPS).limitBytes() * 3 / 2 + 148 * MIB).isBetween(HEAP * 84 / 100, HEAP * 85 / 100);
+    void aCoordinatorGetsTheWholeBudgetAndLearnsWhenItCouldNotStandInForAnother() {
+        hold(GROUPS, 470 * MIB);
+        assertThat(bounds.warning(GROUPS).orElseThrow()).doesNotContain("three brokers");
+
+        hold(GROUPS, 490 * MIB);
+        assertThat(bounds.bound(GROUPS).limitBytes()).isEqualTo(bounds.budgetBytes());
+        assertThat(bounds.warning(GROUPS).orElseThrow()).contains("if one of three brokers stops");
 
         set(Map.of("offsets.topic.replication.factor", "1", "transaction.state.log.replication.factor", "1"));
-
-        assertThat(bounds.bound(GROUPS).limitBytes()).isEqualTo(bounds.budgetBytes());
+        assertThat(bounds.warning(GROUPS).orElseThrow()).doesNotContain("three brokers");
     }
 
     @Test

@@ -21,12 +21,14 @@ public final class HeapBounds implements HeapBudget {
     private static final HeapShare[] SHARES = HeapShare.values();
     private static final int BUDGET_PERCENT = 70;
     private static final int LEAST_PERCENT = 25;
-    private static final int FAILOVER_PERCENT = 15;
     private static final int RESERVES_IN_HEAP = 40;
     private static final int RESERVES_IN_KEY = 5;
     private static final long NODE_BYTES = 20 << 20;
     private static final long LEAST_FIXED_BYTES = 40 << 20;
     private static final long LOG_BYTES = 18_000;
+
+    /** Of the heap beyond the budget, what a broker can spare for the state of one that has failed. */
+    private static final int FAILOVER_PERCENT = 15;
 
     /** As in {@code config/alerts.yml}. */
     private static final double WARNING_FILL = 0.6;
@@ -96,23 +98,24 @@ public final class HeapBounds implements HeapBudget {
         return largest;
     }
 
-    /** Negative beyond the budget. When one of three brokers stops, the others coordinate half as much again. */
-    private long freeBytes(HeapShare asking) {
+    /** Negative beyond the budget. */
+    private long freeBytes() {
         long free = budgetBytes();
-        long coordinated = 0;
         for (HeapShare share : SHARES) {
-            long used = used(share);
-            free -= used;
-            coordinated += share.isCoordinated() ? used : 0;
+            free -= used(share);
         }
-        return failsOver && asking.isCoordinated()
-                ? Math.min(free, (free + heapBytes / 100 * FAILOVER_PERCENT - coordinated / 2) / 3 * 2)
-                : free;
+        return free;
+    }
+
+    /** When one of three brokers stops, the others coordinate half as much again. */
+    private boolean couldStandIn() {
+        long addedBytes = (used(HeapShare.GROUPS) + used(HeapShare.TRANSACTIONAL_IDS)) / 2;
+        return addedBytes <= freeBytes() + heapBytes / 100 * FAILOVER_PERCENT;
     }
 
     /** What a share may have if all together go this many reserves beyond the budget. Some is always left to it. */
     private long within(HeapShare share, int reserves) {
-        long left = used(share) + freeBytes(share) + reserves * reserveBytes;
+        long left = used(share) + freeBytes() + reserves * reserveBytes;
         return Math.min(share.capBytes(heapBytes), Math.max(reserveBytes, left));
     }
 
@@ -161,7 +164,7 @@ public final class HeapBounds implements HeapBudget {
                 / Math.max(1, inOtherUnit >= 0 ? inOtherUnit : bound(share).limitBytes());
         return isConfigured(share) || used <= largestBytes() / 2
                 ? own
-                : Math.max(own, 1 - (double) freeBytes(share) / budgetBytes());
+                : Math.max(own, 1 - (double) freeBytes() / budgetBytes());
     }
 
     @Override
@@ -177,6 +180,9 @@ public final class HeapBounds implements HeapBudget {
                         .largestClient()
                         .map(client -> "; " + client)
                         .orElse("")
+                + (failsOver && share.isCoordinated() && !couldStandIn()
+                        ? "; if one of three brokers stops, the others may run out of heap"
+                        : "")
                 + "; " + share.wayOut() + "; or raise " + (isConfigured(share) ? share.key() : "-Xmx"));
     }
 }
