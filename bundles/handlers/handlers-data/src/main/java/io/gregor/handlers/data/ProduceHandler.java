@@ -45,6 +45,7 @@ import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.RecordValidationStats;
@@ -82,6 +83,7 @@ public final class ProduceHandler implements InlineHandler {
     private final TransactionVerification verification;
     private final ServedMetadata metadata;
     private final Authorization authorization;
+    private final WholeRefusal wholeRefusal;
 
     @Activate
     public ProduceHandler(
@@ -95,6 +97,7 @@ public final class ProduceHandler implements InlineHandler {
         this.verification = verification;
         this.metadata = metadata;
         this.authorization = authorization;
+        this.wholeRefusal = new WholeRefusal(replicas, Time.SYSTEM);
     }
 
     @Override
@@ -156,7 +159,7 @@ public final class ProduceHandler implements InlineHandler {
         }
 
         private void storeFiltered() {
-            TopicPartition refused = WholeRefusal.apply(context, replicas, accepted);
+            TopicPartition refused = wholeRefusal.apply(context, accepted);
             if (refused != null) {
                 builder.putFirst(refused);
             }

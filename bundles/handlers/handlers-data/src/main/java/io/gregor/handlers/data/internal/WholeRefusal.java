@@ -2,16 +2,24 @@ package io.gregor.handlers.data.internal;
 
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
+import io.gregor.shared.room.FullShareWarning;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores nothing of an idempotent kafkajs request if a filter refuses one of its batches for good. After any error,
@@ -19,36 +27,75 @@ import org.jspecify.annotations.Nullable;
  * a retry, and be acknowledged without being stored.
  *
  * <p>The other batches get a retriable error, so a client that only resembles kafkajs sends them again. Those that are
- * stored already still succeed. Immutable.
+ * stored already still succeed, and so do all after a refusal that may pass. The log then warns. Shared: any thread.
  */
 public final class WholeRefusal {
+    private static final Logger LOGGER = LoggerFactory.getLogger(WholeRefusal.class);
     private static final short NEWEST_VERSION_OF_KAFKAJS = 7;
+    private static final long LOG_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private WholeRefusal() {}
+    private final Replicas replicas;
+    private final Time time;
+    private final AtomicLong logDueNs;
+
+    public WholeRefusal(Replicas replicas, Time time) {
+        this.replicas = replicas;
+        this.time = time;
+        this.logDueNs = new AtomicLong(time.nanoseconds());
+    }
 
     /**
      * Refuses the other batches, if that is needed.
      *
      * @return the partition whose error must come first, because kafkajs acts on that alone; null if nothing was done
      */
-    public static @Nullable TopicPartition apply(RequestContext client, Replicas replicas, List<PartitionRecords> all) {
+    public @Nullable TopicPartition apply(RequestContext client, List<PartitionRecords> all) {
         if (client.apiVersion() > NEWEST_VERSION_OF_KAFKAJS
                 || all.size() < 2
                 || !client.clientInformation.equals(ClientInformation.EMPTY)) {
             return null;
         }
-        for (PartitionRecords one : all) {
-            if (isRefusedForGood(one) && isOfIdempotentKafkajs(one.records().firstBatch()) && isNew(one, replicas)) {
-                TopicPartition cause = one.partition().topicPartition();
-                var retry = new RecordValidationException(
-                        Errors.NOT_ENOUGH_REPLICAS.exception(
-                                "a filter refuses partition=" + cause + " of this request; retry without it"),
-                        List.of());
-                all.replaceAll(other -> other.refusal() == null ? other.filtered(other.records(), retry) : other);
-                return cause;
-            }
+        PartitionRecords refused = all.stream()
+                .filter(one -> isRefusedByFilter(one)
+                        && isOfIdempotentKafkajs(one.records().firstBatch())
+                        && isNew(one))
+                .max(Comparator.comparing(WholeRefusal::isRefusedForGood))
+                .orElse(null);
+        if (refused == null) {
+            return null;
         }
-        return null;
+        TopicPartition cause = refused.partition().topicPartition();
+        if (isRefusedForGood(refused)) {
+            var retry = new RecordValidationException(
+                    Errors.NOT_ENOUGH_REPLICAS.exception(
+                            "a filter refuses partition=" + cause + " of this request; retry without it"),
+                    List.of());
+            all.replaceAll(other -> other.refusal() == null ? other.filtered(other.records(), retry) : other);
+        }
+        if (all.stream().anyMatch(other -> other.refusal() == null || !isNew(other))) {
+            warn(client, cause);
+        }
+        return isRefusedForGood(refused) ? cause : null;
+    }
+
+    private void warn(RequestContext client, TopicPartition cause) {
+        long dueNs = logDueNs.get();
+        long nowNs = time.nanoseconds();
+        if (nowNs - dueNs >= 0 && logDueNs.compareAndSet(dueNs, nowNs + LOG_PAUSE_NS)) {
+            LOGGER.warn(
+                    "a filter has refused a part of a request, after which idempotent kafkajs can lose its next batch"
+                            + " without an error: partition={} principal={} address={} clientId={}; let the application"
+                            + " create a new producer after a failed send",
+                    cause,
+                    FullShareWarning.shown(client.principal().toString()),
+                    client.clientAddress().getHostAddress(),
+                    FullShareWarning.shown(client.clientId()));
+        }
+    }
+
+    private static boolean isRefusedByFilter(PartitionRecords one) {
+        RecordValidationException refusal = one.refusal();
+        return refusal != null && !(refusal.invalidException() instanceof NotLeaderOrFollowerException);
     }
 
     private static boolean isRefusedForGood(PartitionRecords one) {
@@ -62,7 +109,7 @@ public final class WholeRefusal {
     }
 
     /** The retry of a stored batch succeeds despite its refusal, and must not hold up the others. */
-    private static boolean isNew(PartitionRecords one, Replicas replicas) {
+    private boolean isNew(PartitionRecords one) {
         RecordBatch batch = one.records().firstBatch();
         return replicas.log(one.partition().topicPartition()).stream()
                 .flatMap(log -> log.activeProducers().stream())
