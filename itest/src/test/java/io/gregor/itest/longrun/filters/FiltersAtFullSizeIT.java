@@ -158,6 +158,26 @@ class FiltersAtFullSizeIT {
     }
 
     @Test
+    void batchesThatEachUnpackToAnEighthOfTheHeapAreAllStored() {
+        int producers = 12;
+        create("packed", producers, Map.of());
+        operator.run("contract:set packed --rule 'value.amount > 0' --mode reject");
+        String[] values = Collections.nCopies(100, "{\"amount\":1,\"note\":\"" + "n".repeat(500_000) + "\"}")
+                .toArray(String[]::new);
+        var requests = IntStream.range(0, producers)
+                .mapToObj(i -> Batches.produce(
+                        new TopicPartition("packed", i), Compression.lz4().build(), 0, values))
+                .toList();
+
+        var responses = requests.stream()
+                .map(request -> Background.supply(() -> Batches.result(send(request))))
+                .toList();
+
+        assertThat(responses.stream().map(Waits::get)).containsOnly("offset 0");
+        assertThat(node.consoleText()).doesNotContain("OutOfMemoryError");
+    }
+
+    @Test
     void wholeRefusalSparesTrueRetriesAndOtherClients() throws IOException {
         create("free", 1, Map.of());
         create("strict", 1, Map.of());
@@ -166,6 +186,8 @@ class FiltersAtFullSizeIT {
 
         assertThat(sendPair(7, 1, 0)).containsExactly("free NONE 1", "strict NONE 0");
         assertThat(sendPair(7, 1, 1)).containsExactly("strict INVALID_RECORD -1", "free NONE 1");
+        Waits.soon()
+                .until(() -> node.logText().contains("can lose its next batch without an error: partition=strict-0"));
         assertThat(sendPair(7, 2, 1)).containsExactly("strict INVALID_RECORD -1", "free NOT_ENOUGH_REPLICAS -1");
         assertThat(sendPair(8, 2, 1)).containsExactly("free NONE 2", "strict INVALID_RECORD -1");
     }

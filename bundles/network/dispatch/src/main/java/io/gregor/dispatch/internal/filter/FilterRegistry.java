@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.filter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.dispatch.internal.jmx.Beans;
+import io.gregor.dispatch.internal.records.DecodedBatches;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.RequestNotes;
 import io.gregor.internal.dispatch.FilterRow;
@@ -31,7 +32,7 @@ public final class FilterRegistry {
     /** Suspended requests may hold this fraction of the heap. */
     private static final int HEAP_DIVISOR = 8;
 
-    /** Filtered responses may hold this fraction of the heap. */
+    /** Filtered responses may hold this fraction of the heap, and so may large batches while they are filtered. */
     private static final int RESPONSES_DIVISOR = 10;
 
     private static final long BACKOFF_MS = 200;
@@ -41,6 +42,7 @@ public final class FilterRegistry {
     private final FilterWatchdog watchdog;
     private final FilterWaits waits;
     private final ResponseRoom room;
+    private final LargeBatchTurns turns;
     private final MissingFilters missing;
     private final FilterBeans beans;
     private final FilterAccounts accounts = new FilterAccounts();
@@ -68,6 +70,7 @@ public final class FilterRegistry {
         this.watchdog = watchdog;
         this.waits = waits;
         this.room = room;
+        this.turns = new LargeBatchTurns(room.usage().limitBytes() / DecodedBatches.BATCH_LIMIT_BYTES);
         this.missing = new MissingFilters(watchdog.clockNs());
         this.beans = beans;
     }
@@ -110,6 +113,10 @@ public final class FilterRegistry {
 
     ResponseRoom room() {
         return room;
+    }
+
+    LargeBatchTurns turns() {
+        return turns;
     }
 
     /** Runs brief work on the timer's thread, after a pause that keeps a consumer from spinning. */

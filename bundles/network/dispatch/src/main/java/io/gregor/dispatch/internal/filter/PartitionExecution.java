@@ -10,6 +10,7 @@ import io.gregor.internal.dispatch.RecordFilters.Batches;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -22,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs one partition through its record filters. Owned by the thread that works on its {@link RecordExecution}. */
-final class PartitionExecution implements FilterCall.Owner {
+final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Waiter {
     /** Why {@link #proceed} has returned. */
     enum Progress {
         FINISHED,
         SUSPENDED,
         ABANDONED,
-        /** The topic got a filter that is not brief, after the processor had decided to serve the request itself. */
+        /** The processor has decided to serve the request itself, but a batch is large or a filter is not brief. */
         NEEDS_HANDLER_THREAD
     }
 
@@ -46,8 +47,20 @@ final class PartitionExecution implements FilterCall.Owner {
     private boolean isPostponed;
     private boolean isLost;
 
+    /** Whether the records take more than a thread may decode without a {@link LargeBatchTurns turn}. */
+    private boolean isLarge;
+
     /** Why a producer's batch cannot be decoded. */
     private @Nullable ApiException unreadable;
+
+    /** Ends an attempt to decode without a turn. */
+    private static final class NeedsTurn extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NeedsTurn() {
+            super(null, null, false, false);
+        }
+    }
 
     private record Running(FilterCall call, RecordsView view, DecodedBatches records) {}
 
@@ -77,7 +90,7 @@ final class PartitionExecution implements FilterCall.Owner {
     Progress proceed() {
         isPostponed = false;
         try {
-            return batches.refusal() == null ? runFilters() : Progress.FINISHED;
+            return batches.refusal() == null ? run() : Progress.FINISHED;
         } catch (RecordValidationException refused) {
             return refuse(refused);
         } catch (ApiException refused) {
@@ -85,6 +98,45 @@ final class PartitionExecution implements FilterCall.Owner {
         } catch (RuntimeException fault) {
             LOGGER.error("records could not be filtered: partition={} {}", batches.partition(), request, fault);
             return refuse(new RecordValidationException(Errors.UNKNOWN_SERVER_ERROR.exception(), List.of()));
+        }
+    }
+
+    private Progress run() {
+        try {
+            return isLarge && !isLost ? runInTurn() : runFilters();
+        } catch (NeedsTurn large) {
+            isLarge = true;
+            request.response().onCompleted(() -> turns().leave(this));
+            restart();
+            return execution.isLent() ? Progress.NEEDS_HANDLER_THREAD : runInTurn();
+        }
+    }
+
+    /** A filter that waits gives up the turn, because {@link FilterWaits} counts its records. */
+    private Progress runInTurn() {
+        if (!turns().enter(this)) {
+            return Progress.SUSPENDED;
+        }
+        try {
+            return runFilters();
+        } finally {
+            turns().leave(this);
+        }
+    }
+
+    private LargeBatchTurns turns() {
+        return filters.registry().turns();
+    }
+
+    /** Kafka's reader has one error for a record that is too large and for a damaged one, so both get a second attempt. */
+    private <T> T decoding(IntFunction<T> withinBytes) {
+        try {
+            return withinBytes.apply(
+                    isLarge
+                            ? DecodedBatches.BATCH_LIMIT_BYTES
+                            : filters.registry().room().decodableBytes());
+        } catch (ApiException fault) {
+            throw isLarge ? fault : new NeedsTurn();
         }
     }
 
@@ -128,7 +180,10 @@ final class PartitionExecution implements FilterCall.Owner {
         if (!filters.isCalled(filter)) {
             return pass(filter);
         }
-        if (!filters.isWrite() && fetched == null && execution.budget().isSpent()) {
+        if (!filters.isWrite()
+                && fetched == null
+                && !isLarge
+                && execution.budget().isSpent()) {
             isPostponed = true;
             return Progress.FINISHED;
         }
@@ -164,7 +219,7 @@ final class PartitionExecution implements FilterCall.Owner {
 
     private DecodedBatches decodeWritten() {
         try {
-            return DecodedBatches.written(batches.records());
+            return decoding(limitBytes -> DecodedBatches.written(batches.records(), limitBytes));
         } catch (ApiException fault) {
             unreadable = fault;
             return DecodedBatches.unread(batches.records());
@@ -220,7 +275,7 @@ final class PartitionExecution implements FilterCall.Owner {
             decoded = decoded == null ? decodeWritten() : decoded;
             return decoded;
         }
-        fetched = fetched == null ? execution.budget().decode(batches) : fetched;
+        fetched = fetched == null ? decoding(limitBytes -> execution.budget().decode(batches, limitBytes)) : fetched;
         return fetched.decoded();
     }
 
@@ -228,11 +283,12 @@ final class PartitionExecution implements FilterCall.Owner {
         if (decoded != null) {
             end(decoded.encode(), null);
         } else if (fetched != null) {
-            if (execution.budget().nextPart(fetched)) {
+            FetchedBatches read = fetched;
+            if (decoding(asBefore -> execution.budget().nextPart(read))) {
                 passed.clear();
                 return null;
             }
-            end(execution.budget().send(fetched), null);
+            end(execution.budget().send(read), null);
         }
         return Progress.FINISHED;
     }
@@ -283,8 +339,14 @@ final class PartitionExecution implements FilterCall.Owner {
     }
 
     @Override
+    public void turnHasCome() {
+        execution.wake(this);
+    }
+
+    @Override
     public void lost(FilterCall call) {
         isLost = true;
+        turns().leave(this);
         execution.takeOver();
     }
 

@@ -33,12 +33,13 @@ final class ReadBudget {
         return decodedBytes >= LIMIT_BYTES || copiedBytes >= room.portionBytes() / 2;
     }
 
-    FetchedBatches decode(Batches stored) {
+    FetchedBatches decode(Batches stored, int oneRecordBytes) {
         FetchedBatches fetched = new FetchedBatches(
                 stored.records(),
                 stored.aborted(),
                 offsets.getOrDefault(stored.partition(), 0L),
-                new FetchedBatches.Limits(room.portionBytes(), Math.min(LIMIT_BYTES, room.decodableBytes())));
+                new FetchedBatches.Limits(
+                        room.portionBytes(), Math.min(LIMIT_BYTES, room.decodableBytes()), oneRecordBytes));
         decodedBytes += fetched.heapBytes();
         return fetched;
     }

@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.filter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.dispatch.internal.records.DecodedBatches;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -58,8 +59,8 @@ public final class ResponseRoom {
     }
 
     /** How much one thread may decode at a time, so that the default number of threads takes as much as the room. */
-    long decodableBytes() {
-        return limitBytes / PORTIONS;
+    int decodableBytes() {
+        return (int) Math.min(limitBytes / PORTIONS, DecodedBatches.BATCH_LIMIT_BYTES);
     }
 
     Usage usage() {

@@ -21,7 +21,7 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
  */
 public final class DecodedBatches {
     /** The most heap that the records of a producer's batch may take, and the size of the largest stored record. */
-    static final int BATCH_LIMIT_BYTES = 64 * 1024 * 1024;
+    public static final int BATCH_LIMIT_BYTES = 64 * 1024 * 1024;
 
     /** About what the objects of a record take beside its bytes, and those of a header. */
     static final int OBJECT_BYTES = 200;
@@ -41,12 +41,12 @@ public final class DecodedBatches {
         this.isWrite = isWrite;
     }
 
-    /** Decodes the only batch of a producer. Throws the {@link ApiException} for the client. */
-    public static DecodedBatches written(Records records) {
+    /** Decodes the only batch of a producer within so much heap. Throws the {@link ApiException} for the client. */
+    public static DecodedBatches written(Records records, int limitBytes) {
         DecodedBatches decoded = new DecodedBatches((MemoryRecords) records, true);
         try (BufferSupplier buffers = BufferSupplier.create()) {
             for (RecordBatch batch : records.batches()) {
-                decoded.add(batch, batch.isControlBatch() ? List.of() : decoded.decode(batch, buffers));
+                decoded.add(batch, batch.isControlBatch() ? List.of() : decoded.decode(batch, buffers, limitBytes));
             }
         } catch (RuntimeException fault) {
             throw unreadable(records, fault);
@@ -74,19 +74,18 @@ public final class DecodedBatches {
         visible.addAll(records);
     }
 
-    private List<DecodedRecord> decode(RecordBatch batch, BufferSupplier buffers) {
+    private List<DecodedRecord> decode(RecordBatch batch, BufferSupplier buffers, int limitBytes) {
         if (batch.isCompressed()) {
             batch.ensureValid(); // the log checks an uncompressed batch that passes, for which this would cost most
         }
-        long limit = heapBytes + BATCH_LIMIT_BYTES;
         List<DecodedRecord> records = new ArrayList<>();
-        try (CloseableIterator<Record> each = batch.streamingIterator(buffers, BATCH_LIMIT_BYTES)) {
+        try (CloseableIterator<Record> each = batch.streamingIterator(buffers, limitBytes)) {
             while (each.hasNext()) {
                 Record record = each.next();
                 heapBytes += heapBytesOf(record);
-                if (heapBytes > limit) {
-                    throw new RecordTooLargeException("the batch is too large for a filter: limitBytes="
-                            + BATCH_LIMIT_BYTES + " when decompressed; send smaller batches");
+                if (heapBytes > limitBytes) {
+                    throw new RecordTooLargeException("the batch is too large for a filter: limitBytes=" + limitBytes
+                            + " when decompressed; send smaller batches");
                 }
                 records.add(new DecodedRecord(this, record, records.size()));
             }

@@ -40,12 +40,13 @@ public final class FetchedBatches {
     private int parts = 1;
 
     /**
-     * A read ends with the record that reaches one of these.
+     * A read ends with the record that reaches one of the first two.
      *
      * @param recordBytes the size of the unpacked records
      * @param heapBytes the same with their objects
+     * @param oneRecordBytes a compressed record that is larger when unpacked counts as unreadable
      */
-    public record Limits(long recordBytes, long heapBytes) {}
+    public record Limits(long recordBytes, long heapBytes, int oneRecordBytes) {}
 
     /** What the read has of one batch. */
     private static final class Taken {
@@ -166,7 +167,7 @@ public final class FetchedBatches {
 
     /** Keeps the records before the consumer's offset while they fit, because only a whole batch needs no copy. */
     private void decodeRecords(Taken into, BufferSupplier buffers) {
-        try (CloseableIterator<Record> each = into.batch.streamingIterator(buffers, DecodedBatches.BATCH_LIMIT_BYTES)) {
+        try (CloseableIterator<Record> each = into.batch.streamingIterator(buffers, limits.oneRecordBytes())) {
             for (int i = 0; i < into.passed; i++) {
                 each.next();
             }

@@ -1,5 +1,6 @@
 package io.gregor.dispatch.internal.records;
 
+import static io.gregor.dispatch.internal.records.DecodedBatches.BATCH_LIMIT_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,12 +40,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DecodedBatchesTest {
     private static final long PRODUCER = 9;
     private static final int LEADER_EPOCH = 4;
-    private static final FetchedBatches.Limits UNLIMITED = new FetchedBatches.Limits(Long.MAX_VALUE, Long.MAX_VALUE);
+    private static final FetchedBatches.Limits UNLIMITED =
+            new FetchedBatches.Limits(Long.MAX_VALUE, Long.MAX_VALUE, BATCH_LIMIT_BYTES);
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)
     void changedBatchKeepsItsCodecProducerAndSequences(CompressionType codec) {
-        DecodedBatches decoded = DecodedBatches.written(batch(codec, 0, "a", "b"));
+        DecodedBatches decoded = DecodedBatches.written(batch(codec, 0, "a", "b"), BATCH_LIMIT_BYTES);
         FilteredRecord second = decoded.visible().get(1);
 
         second.replaceKey(second.value());
@@ -74,7 +76,7 @@ class DecodedBatchesTest {
     @Test
     void batchThatPassesIsNotCopied() {
         MemoryRecords records = batch(CompressionType.NONE, 0, "a");
-        DecodedBatches decoded = DecodedBatches.written(records);
+        DecodedBatches decoded = DecodedBatches.written(records, BATCH_LIMIT_BYTES);
 
         decoded.commit();
 
@@ -86,7 +88,7 @@ class DecodedBatchesTest {
     void damageDoesNotGetAValidChecksum() {
         MemoryRecords records = batch(CompressionType.NONE, 0, "a");
         records.buffer().put(records.sizeInBytes() - 2, (byte) 'x');
-        DecodedBatches decoded = DecodedBatches.written(records);
+        DecodedBatches decoded = DecodedBatches.written(records, BATCH_LIMIT_BYTES);
 
         decoded.visible().get(0).addHeader("seen", null);
         decoded.commit();
@@ -102,7 +104,7 @@ class DecodedBatchesTest {
         String[] values = new String[65];
         Arrays.fill(values, " ".repeat(1 << 20));
 
-        assertThatThrownBy(() -> DecodedBatches.written(batch(CompressionType.LZ4, 0, values)))
+        assertThatThrownBy(() -> DecodedBatches.written(batch(CompressionType.LZ4, 0, values), BATCH_LIMIT_BYTES))
                 .isInstanceOf(RecordTooLargeException.class);
     }
 
@@ -209,7 +211,7 @@ class DecodedBatchesTest {
 
     /** Filters with a heap for two records. */
     private static FetchedBatches inPairs(Records stored, long offset, String hidden) {
-        var limits = new FetchedBatches.Limits(Long.MAX_VALUE, 2L * DecodedBatches.OBJECT_BYTES);
+        var limits = new FetchedBatches.Limits(Long.MAX_VALUE, 2L * DecodedBatches.OBJECT_BYTES, BATCH_LIMIT_BYTES);
         FetchedBatches read = new FetchedBatches(stored, List.of(), offset, limits);
         do {
             DecodedBatches part = read.decoded();
