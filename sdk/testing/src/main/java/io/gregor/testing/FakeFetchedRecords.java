@@ -13,6 +13,18 @@ import org.jspecify.annotations.Nullable;
 public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> implements FetchedRecords {
     private final Set<Integer> hidden = new HashSet<>();
     private @Nullable String shareGroup;
+    private @Nullable Stop stop;
+    private long fetchOffset;
+    private int withheldIndex = Integer.MAX_VALUE;
+
+    /**
+     * A call of {@link #refuseFrom}. Immutable.
+     *
+     * @param offset of the record that the consumer does not pass
+     * @param error what it gets there
+     * @param reason the filter's text
+     */
+    public record Stop(long offset, Errors error, String reason) {}
 
     private FakeFetchedRecords(String topic) {
         super(topic);
@@ -29,6 +41,44 @@ public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> im
         return this;
     }
 
+    /** Has the consumer fetch from this offset, so that the records before it are only the head of its batch. */
+    public FakeFetchedRecords fetchOffset(long offset) {
+        fetchOffset = offset;
+        return this;
+    }
+
+    /** The call of {@link #refuseFrom} that counts. Its error is also the {@code refusal()} if no record precedes it. */
+    public Optional<Stop> refusedFrom() {
+        suspension.checkEnded();
+        return Optional.ofNullable(stop);
+    }
+
+    @Override
+    public void refuseFrom(FilteredRecord record, Errors error, String reason) {
+        if (error == Errors.NONE) {
+            throw new IllegalArgumentException("error=NONE refuses nothing");
+        }
+        int index = indexOf(record);
+        if (index < fetchOffset) {
+            hidden.add(index);
+        } else if (index < stopOffset()) {
+            stop = new Stop(index, error, reason);
+        }
+    }
+
+    private long stopOffset() {
+        return stop == null ? Integer.MAX_VALUE : stop.offset();
+    }
+
+    @Override
+    @Nullable
+    Errors impliedRefusal() {
+        if (withheldIndex < stopOffset()) {
+            return Errors.TOPIC_AUTHORIZATION_FAILED;
+        }
+        return stop != null && stop.offset() == fetchOffset ? stop.error() : null;
+    }
+
     @Override
     public Optional<String> shareGroup() {
         return Optional.ofNullable(shareGroup);
@@ -38,7 +88,7 @@ public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> im
     public void hide(FilteredRecord record) {
         hideFromGroup(record);
         if (shareGroup != null) {
-            refuse(Errors.TOPIC_AUTHORIZATION_FAILED, "a record is hidden from one member of a share group");
+            withheldIndex = Math.min(withheldIndex, indexOf(record));
         }
     }
 
@@ -59,6 +109,6 @@ public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> im
 
     @Override
     boolean isLeftOut(int index) {
-        return hidden.contains(index);
+        return hidden.contains(index) || index >= stopOffset();
     }
 }

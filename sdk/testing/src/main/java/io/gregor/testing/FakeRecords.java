@@ -51,6 +51,12 @@ abstract class FakeRecords<S extends FakeRecords<S>> implements FilteredRecords 
     /** Whether the filter has refused or hidden the record at this index. */
     abstract boolean isLeftOut(int index);
 
+    /** The error that follows from what the filter has done with single records. */
+    @Nullable
+    Errors impliedRefusal() {
+        return null;
+    }
+
     int baseSequence() {
         return -1;
     }
@@ -129,7 +135,7 @@ abstract class FakeRecords<S extends FakeRecords<S>> implements FilteredRecords 
     /** The error that the client gets for the partition; null if there is none. */
     public final @Nullable Errors refusal() {
         suspension.checkEnded();
-        return refusal;
+        return refusal == null ? impliedRefusal() : refusal;
     }
 
     @Override

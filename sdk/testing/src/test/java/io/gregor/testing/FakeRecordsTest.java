@@ -58,6 +58,28 @@ class FakeRecordsTest {
     }
 
     @Test
+    void aConsumerGetsTheRecordsBeforeARefusedOne() {
+        FakeFetchedRecords early = refusingBad(0);
+        assertThat(early.values()).containsExactly("a");
+        assertThat(early.refusal()).isNull();
+        assertThat(early.refusedFrom()).contains(new FakeFetchedRecords.Stop(1, Errors.POLICY_VIOLATION, "bad"));
+
+        assertThat(refusingBad(1).refusal()).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(refusingBad(2).values()).containsExactly("a", "b");
+    }
+
+    private static FakeFetchedRecords refusingBad(long fetchOffset) {
+        FakeFetchedRecords fetched =
+                FakeFetchedRecords.of("orders", "a", null, "b", null, "c").fetchOffset(fetchOffset);
+        fetched.forEach(record -> {
+            if (record.value() == null) {
+                fetched.refuseFrom(record, Errors.POLICY_VIOLATION, "bad");
+            }
+        });
+        return fetched;
+    }
+
+    @Test
     void settingsHaveTheirDefaultsAndAreChecked() {
         TopicSettings owner =
                 () -> new ConfigDef().define("filter.size.max", ConfigDef.Type.INT, 7, ConfigDef.Importance.LOW, "");

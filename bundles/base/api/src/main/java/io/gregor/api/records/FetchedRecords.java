@@ -1,6 +1,7 @@
 package io.gregor.api.records;
 
 import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -29,6 +30,22 @@ public interface FetchedRecords extends FilteredRecords {
      * @throws IllegalArgumentException if the record is not one of these
      */
     void hideFromGroup(FilteredRecord record);
+
+    /**
+     * Stops the consumer at a record. It gets the records before this one, with the filter's changes, and its position does
+     * not move past this one. If no record from the fetch offset on precedes it, the partition is refused as by {@link
+     * #refuse}. A share group keeps the records that its member does not get.
+     *
+     * <p>A record before the fetch offset is only hidden, so a consumer can seek past it. Of several others, the earliest
+     * counts: it and all later ones are neither sent nor shown to later filters, whatever else the filter does with them.
+     * If the filter then fails, {@code filter_fails} decides, as after {@link #refuse}.
+     *
+     * @param record one of these records
+     * @param error what the consumer gets when it has reached the record
+     * @param reason as for {@link #refuse}
+     * @throws IllegalArgumentException if the record is not one of these, or the error is NONE
+     */
+    void refuseFrom(FilteredRecord record, Errors error, String reason);
 
     /**
      * The share group that reads (KIP-932).

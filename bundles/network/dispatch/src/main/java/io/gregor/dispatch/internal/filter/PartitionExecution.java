@@ -232,6 +232,9 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
             case RETURNED -> {
                 ended.view().requirePassed();
                 ended.records().commit();
+                if (fetched != null) {
+                    ended.view().stop().ifPresent(fetched::stopAt);
+                }
                 running = null;
                 yield pass(filter);
             }

@@ -27,6 +27,7 @@ public final class DecodedBatches {
     static final int OBJECT_BYTES = 200;
 
     private final boolean isWrite;
+    private final long fromOffset;
     private final List<Batch> batches = new ArrayList<>();
     private final List<DecodedRecord> visible = new ArrayList<>();
     private MemoryRecords source;
@@ -36,14 +37,15 @@ public final class DecodedBatches {
 
     private record Batch(RecordBatch header, List<DecodedRecord> records) {}
 
-    private DecodedBatches(MemoryRecords source, boolean isWrite) {
+    private DecodedBatches(MemoryRecords source, boolean isWrite, long fromOffset) {
         this.source = source;
         this.isWrite = isWrite;
+        this.fromOffset = fromOffset;
     }
 
     /** Decodes the only batch of a producer within so much heap. Throws the {@link ApiException} for the client. */
     public static DecodedBatches written(Records records, int limitBytes) {
-        DecodedBatches decoded = new DecodedBatches((MemoryRecords) records, true);
+        DecodedBatches decoded = new DecodedBatches((MemoryRecords) records, true, 0);
         try (BufferSupplier buffers = BufferSupplier.create()) {
             for (RecordBatch batch : records.batches()) {
                 decoded.add(batch, batch.isControlBatch() ? List.of() : decoded.decode(batch, buffers, limitBytes));
@@ -55,8 +57,8 @@ public final class DecodedBatches {
     }
 
     /** Has no records until {@link FetchedBatches} adds them. */
-    static DecodedBatches fetched() {
-        return new DecodedBatches(MemoryRecords.EMPTY, false);
+    static DecodedBatches fetched(long fromOffset) {
+        return new DecodedBatches(MemoryRecords.EMPTY, false, fromOffset);
     }
 
     static ApiException unreadable(Records records, RuntimeException fault) {
@@ -104,7 +106,7 @@ public final class DecodedBatches {
 
     /** Only the header of a producer's batch that {@link #written} has refused. */
     public static DecodedBatches unread(Records records) {
-        DecodedBatches unread = new DecodedBatches((MemoryRecords) records, true);
+        DecodedBatches unread = new DecodedBatches((MemoryRecords) records, true, 0);
         unread.add(unread.source.firstBatch(), List.of());
         return unread;
     }
@@ -120,6 +122,16 @@ public final class DecodedBatches {
             return decoded;
         }
         throw new IllegalArgumentException("the record is not one of this call: offset=" + record.offset());
+    }
+
+    /** Whether the consumer has not asked for this record, which only shares a batch with those that it wants. */
+    boolean isBeforeFetch(DecodedRecord record) {
+        return record.offset() < fromOffset;
+    }
+
+    /** Keeps the records from this offset on from later filters. */
+    void endBefore(long offset) {
+        visible.removeIf(record -> record.offset() >= offset);
     }
 
     /** The header of a producer's batch. */

@@ -18,6 +18,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes as much of a partition's stored batches as the limits allow, and makes of it what the consumer gets. That has
@@ -33,11 +34,12 @@ public final class FetchedBatches {
     private final Limits limits;
     private final List<Taken> taken = new ArrayList<>();
     private MemoryRecords copy = MemoryRecords.EMPTY;
-    private DecodedBatches decoded = DecodedBatches.fetched();
+    private DecodedBatches decoded;
     private int startPosition;
     private long recordBytes;
     private long heapBytes;
     private int parts = 1;
+    private @Nullable Stop stop;
 
     /**
      * A read ends with the record that reaches one of the first two.
@@ -47,6 +49,9 @@ public final class FetchedBatches {
      * @param oneRecordBytes a compressed record that is larger when unpacked counts as unreadable
      */
     public record Limits(long recordBytes, long heapBytes, int oneRecordBytes) {}
+
+    /** The record that a filter does not let the consumer pass, and the error that it gets there. */
+    public record Stop(long offset, ApiException error) {}
 
     /** What the read has of one batch. */
     private static final class Taken {
@@ -73,6 +78,11 @@ public final class FetchedBatches {
             return lacksTail ? records.get(records.size() - 1).offset() : batch.lastOffset();
         }
 
+        /** An earlier part always ends at or after the consumer's offset. */
+        boolean hasRecordFrom(long offset) {
+            return passed > 0 || records.stream().anyMatch(record -> record.offset() >= offset);
+        }
+
         void addTo(List<RecordBatch> sent) {
             List<DecodedRecord> kept =
                     records.stream().filter(record -> !record.isHidden()).toList();
@@ -89,6 +99,7 @@ public final class FetchedBatches {
         this.stored = stored;
         this.fromOffset = fromOffset;
         this.limits = limits;
+        this.decoded = DecodedBatches.fetched(fromOffset);
         load();
         decode(new AbortedBatches(aborted));
     }
@@ -210,16 +221,37 @@ public final class FetchedBatches {
         return decoded;
     }
 
+    /** Ends the read before a record of the present part. Throws the stop's error if the consumer has reached it. */
+    public void stopAt(Stop at) {
+        stop = at;
+        decoded.endBefore(at.offset());
+        taken.removeIf(one -> one.batch.baseOffset() > at.offset());
+        Taken cut = last();
+        cut.records.removeIf(record -> record.offset() >= at.offset());
+        cut.lacksTail = true;
+        if (cut.passed == 0 && cut.records.isEmpty()) {
+            taken.remove(cut);
+        }
+        if (taken.stream().noneMatch(one -> one.hasRecordFrom(fromOffset))) {
+            throw at.error();
+        }
+    }
+
     /** Goes on to the next part of a large batch, if that batch may still leave as it is stored. */
     public boolean nextPart() {
-        if (taken.isEmpty() || !last().lacksTail || last().lacksHead || decoded.isChanged() || parts == MAX_PARTS) {
+        if (stop != null
+                || taken.isEmpty()
+                || !last().lacksTail
+                || last().lacksHead
+                || decoded.isChanged()
+                || parts == MAX_PARTS) {
             return false;
         }
         Taken large = last();
         large.passed += large.records.size();
         large.records.clear();
         large.lacksTail = false;
-        decoded = DecodedBatches.fetched();
+        decoded = DecodedBatches.fetched(fromOffset);
         heapBytes = 0;
         parts++;
         try {
@@ -253,6 +285,10 @@ public final class FetchedBatches {
         }
         List<RecordBatch> sent = new ArrayList<>();
         taken.forEach(one -> one.addTo(sent));
-        return OffsetBridge.endAt(sent, last().lastOffset(), last().batch.partitionLeaderEpoch(), skipsControlBatches);
+        long lastOffset = stop == null ? last().lastOffset() : stop.offset() - 1;
+        if (stop != null && lastOffset == 0 && sent.isEmpty() && !skipsControlBatches) {
+            throw stop.error(); // kafka-python 2.0.2 cannot pass this gap, and would never get the error
+        }
+        return OffsetBridge.endAt(sent, lastOffset, last().batch.partitionLeaderEpoch(), skipsControlBatches);
     }
 }

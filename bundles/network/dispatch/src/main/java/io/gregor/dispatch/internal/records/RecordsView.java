@@ -35,6 +35,10 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
     private final Map<Integer, RecordError> bad = new TreeMap<>();
     private int reasonsLength;
     private @Nullable ApiException refusal;
+    private FetchedBatches.@Nullable Stop stop;
+
+    /** The first offset that is hidden from one member of a share group. */
+    private long withheldOffset = Long.MAX_VALUE;
 
     /** Whose records these are. Immutable. */
     public record Origin(TopicPartition partition, RequestContext context, @Nullable String shareGroup) {}
@@ -73,9 +77,7 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
 
     @Override
     public void refuse(Errors error, String reason) {
-        if (error == Errors.NONE) {
-            throw new IllegalArgumentException("a refusal needs an error other than NONE: partition=" + partition());
-        }
+        requireError(error);
         if (refusal == null) {
             refusal = error.exception(shortened(reason));
         }
@@ -90,6 +92,32 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
             reasonsLength += shortened(reason).length();
             return new RecordError(index, shortened(reason));
         });
+    }
+
+    @Override
+    public void refuseFrom(FilteredRecord record, Errors error, String reason) {
+        requireError(error);
+        DecodedRecord own = batches.own(record);
+        if (batches.isBeforeFetch(own)) {
+            own.hide();
+        } else if (own.offset() < stopOffset()) {
+            stop = new FetchedBatches.Stop(own.offset(), error.exception(shortened(reason)));
+        }
+    }
+
+    private void requireError(Errors error) {
+        if (error == Errors.NONE) {
+            throw new IllegalArgumentException("a refusal needs an error other than NONE: partition=" + partition());
+        }
+    }
+
+    private long stopOffset() {
+        return stop == null ? Long.MAX_VALUE : stop.offset();
+    }
+
+    /** Where the filter ends the read, if it does. */
+    public Optional<FetchedBatches.Stop> stop() {
+        return Optional.ofNullable(stop);
     }
 
     @Override
@@ -123,9 +151,7 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
     public void hide(FilteredRecord record) {
         hideFromGroup(record);
         if (origin.shareGroup() != null) {
-            refuse(
-                    Errors.TOPIC_AUTHORIZATION_FAILED,
-                    "a filter hides records from this member, which its share group would lose; use a consumer group");
+            withheldOffset = Math.min(withheldOffset, record.offset());
         }
     }
 
@@ -141,6 +167,11 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
 
     /** Throws the filter's refusal, if it has one. A producer retries a batch that was damaged on its way. */
     public void requirePassed() {
+        if (withheldOffset < stopOffset()) {
+            refuse(
+                    Errors.TOPIC_AUTHORIZATION_FAILED,
+                    "a filter hides records from this member, which its share group would lose; use a consumer group");
+        }
         if (refusal == null && bad.isEmpty()) {
             return;
         }
