@@ -220,6 +220,12 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     }
 
     @Override
+    public CompletableFuture<Void> followStored(
+            String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+        return follow(topic, start, listener);
+    }
+
+    @Override
     public void checkRead(RequestContext caller, String topic) {
         if (!isAllowed(caller, AclOperation.READ, ResourceType.TOPIC, topic)) {
             throw new TopicAuthorizationException(Set.of(topic));

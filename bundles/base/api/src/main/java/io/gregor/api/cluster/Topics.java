@@ -74,6 +74,17 @@ public interface Topics {
             RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener);
 
     /**
+     * Follows a topic as the plugin, and gets the committed records as they are stored: no record filter sees or changes
+     * them. They may have what a filter keeps from a user, so ask {@link #isFilteredOnRead} before you show them.
+     *
+     * @param topic the topic's name
+     * @param start where to begin
+     * @param listener as for {@link #follow(String, Start, Consumer)}, whose limit of listeners it shares
+     * @return as there
+     */
+    CompletableFuture<Void> followStored(String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener);
+
+    /**
      * Checks that a client may read a topic, as {@code follow} does. The calling thread asks the authorizer.
      *
      * @param caller the client

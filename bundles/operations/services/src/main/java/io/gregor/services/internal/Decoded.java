@@ -39,7 +39,7 @@ record Decoded(
         long bytes = 0;
         for (RecordBatch batch : FetchResponse.recordsOrFail(data).batches()) {
             batch.ensureValid();
-            if (!aborted.isAborted(batch) && !batch.isControlBatch()) {
+            if (!aborted.isAborted(batch) && !batch.isControlBatch() && !Objects.equals(batch.countOrNull(), 0)) {
                 try (CloseableIterator<Record> records =
                         batch.streamingIterator(BufferSupplier.NO_CACHING, LIMIT_BYTES)) {
                     while (records.hasNext()) {

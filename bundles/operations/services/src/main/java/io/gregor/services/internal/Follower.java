@@ -84,12 +84,14 @@ final class Follower {
             String topic,
             Topics.Start start,
             @Nullable RequestContext caller,
+            boolean isStored,
             Consumer<ConsumerRecords<byte[], byte[]>> listener,
             @Nullable BundleContext owner) {
         return new Following(
                 topic,
                 start,
                 caller,
+                isStored,
                 listener,
                 owner,
                 new CompletableFuture<>(),
@@ -196,9 +198,18 @@ final class Follower {
                         FETCH_BYTES,
                         Optional.of(one.leaderEpoch()))));
         int waitMs = asked.stream().allMatch(one -> announced.contains(one.partition())) ? WAIT_MS : 0;
+        // The debugging id reads as a consumer does, but passes no record filter.
+        int replicaId = following.isStored() ? FetchRequest.DEBUGGING_CONSUMER_ID : FetchRequest.CONSUMER_REPLICA_ID;
         return FetchForUser.of(
                 following.caller(),
-                FetchRequest.Builder.forConsumer(ApiKeys.FETCH.latestVersion(false), waitMs, 1, wanted)
+                new FetchRequest.Builder(
+                                ApiKeys.FETCH.oldestVersion(),
+                                ApiKeys.FETCH.latestVersion(false),
+                                replicaId,
+                                -1,
+                                waitMs,
+                                1,
+                                wanted)
                         .isolationLevel(IsolationLevel.READ_COMMITTED)
                         .setMaxBytes(FETCH_BYTES));
     }

@@ -223,7 +223,7 @@ final class StateCopy {
         }
         Follower next = new Follower(
                 parts,
-                Follower.following(topic, Topics.Start.EARLIEST, null, none -> {}, null),
+                Follower.following(topic, Topics.Start.EARLIEST, null, false, none -> {}, null),
                 parts.loop(),
                 this::apply);
         var unused = next.end().exceptionally(fault -> {

@@ -90,14 +90,20 @@ final class TopicCalls implements Topics {
     @Override
     public CompletableFuture<Void> follow(
             String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
-        return Parts.attempt(() -> add(Follower.following(topic, start, null, listener, owner(listener))));
+        return Parts.attempt(() -> add(Follower.following(topic, start, null, false, listener, owner(listener))));
     }
 
     @Override
     public CompletableFuture<Void> follow(
             RequestContext caller, String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
-        return Parts.attempt(() -> add(
-                Follower.following(topic, start, Objects.requireNonNull(caller, "caller"), listener, owner(listener))));
+        return Parts.attempt(() -> add(Follower.following(
+                topic, start, Objects.requireNonNull(caller, "caller"), false, listener, owner(listener))));
+    }
+
+    @Override
+    public CompletableFuture<Void> followStored(
+            String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
+        return Parts.attempt(() -> add(Follower.following(topic, start, null, true, listener, owner(listener))));
     }
 
     private static @Nullable BundleContext owner(Object listener) {

@@ -11,7 +11,9 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -33,6 +35,18 @@ class DecodedTest {
 
         assertThat(decoded.records()).extracting(ConsumerRecord::offset).containsExactly(2L);
         assertThat(decoded.nextOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void stepsOverABatchWithoutRecords() {
+        ByteBuffer empty = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+        DefaultRecordBatch.writeEmptyHeader(
+                empty, (byte) 2, 7, (short) 0, 0, 0, 4, 0, TimestampType.CREATE_TIME, 0, false, false);
+
+        Decoded decoded = Decoded.of(PARTITION, data(MemoryRecords.readableRecords(empty.flip())), 0);
+
+        assertThat(decoded.records()).isEmpty();
+        assertThat(decoded.nextOffset()).isEqualTo(5);
     }
 
     @Test

@@ -24,8 +24,10 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +166,19 @@ class TopicCallsTest {
     }
 
     @Test
+    void storedRecordsAreFetchedAsCommittedWithTheDebuggingId() {
+        topics.followStored("t", Start.EARLIEST, this::see);
+        write("a");
+
+        assertThat(seen).containsExactly("a");
+        assertThat(cluster.calls).isNotEmpty().allSatisfy(call -> {
+            FetchRequest fetch = (FetchRequest) call.request();
+            assertThat(fetch.replicaId()).isEqualTo(FetchRequest.DEBUGGING_CONSUMER_ID);
+            assertThat(FetchIsolation.of(fetch)).isEqualTo(FetchIsolation.TXN_COMMITTED);
+        });
+    }
+
+    @Test
     void latestSkipsOnlyWhatWasThereAtTheStart() {
         write("old");
         topics.follow("t", Start.LATEST, this::see);
@@ -225,7 +240,7 @@ class TopicCallsTest {
         BundleContext stopped = Fake.of(BundleContext.class, (proxy, method, arguments) -> {
             throw new IllegalStateException("the context is no longer valid");
         });
-        Following following = Follower.following("t", Start.EARLIEST, null, this::see, stopped);
+        Following following = Follower.following("t", Start.EARLIEST, null, false, this::see, stopped);
         node.state.followings().add(following);
 
         write("a");

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
 /**
- * One call of {@code Topics.follow}. Shared: any thread.
+ * One call of {@code Topics.follow} or {@code followStored}. Shared: any thread.
  *
  * @param caller null if the plugin reads as itself
+ * @param isStored whether it reads past the record filters
  * @param owner of the listener's bundle, if it has one
  * @param positions the next offset for the listener, in each partition
  * @param turn completes after the deliveries that have begun, in either version of the services
@@ -23,6 +24,7 @@ public record Following(
         String topic,
         Topics.Start start,
         @Nullable RequestContext caller,
+        boolean isStored,
         Consumer<ConsumerRecords<byte[], byte[]>> listener,
         @Nullable BundleContext owner,
         CompletableFuture<Void> end,
