@@ -212,7 +212,7 @@ public final class PluginCommands implements CommandSet {
             details = "See docs/operate/plugins.md#try-a-plugin-on-some-connections.")
     @Descriptor("puts a jar on trial for a share of the connections; the node removes it if it exceeds a limit")
     @Arguments({
-        "FILE: the jar, with its absolute path on the node's machine",
+        "FILE: the jar, on the node's machine",
         "[--share N%]: the share of connections; default 10%, or 100% with --for",
         "[--for TIME]: keeps the plugin once it has stayed within its limits this long (90s, 10m,"
                 + " 2h); by default, the trial has no end",
@@ -220,7 +220,7 @@ public final class PluginCommands implements CommandSet {
         "[--max-latency Nx]: its latency limit, as a multiple of the previous version's; default 2x"
     })
     public Details _try(CommandSession session, ParsedArguments words) {
-        Path jar = words.file(0);
+        Path jar = words.file(0, Caller.of(session));
         return done(session, jar.toString(), present().trial(jar.normalize(), TrialTerms.of(words), caller(session)));
     }
 
@@ -274,7 +274,7 @@ public final class PluginCommands implements CommandSet {
             details = "See docs/operate/rollout.md.")
     @Descriptor("deploys a plugin on one broker at a time, and rolls all back if errors or latency rise")
     @Arguments({
-        "PLUGIN: the name of a plugin that is live on this node, or the absolute path of a jar or folder",
+        "PLUGIN: the name of a plugin that is live on this node, or the path of a jar or folder, with a / in it",
         CONTROLLERS,
         RolloutCommands.FOR,
         RolloutCommands.MAX_ERRORS,
@@ -284,10 +284,13 @@ public final class PluginCommands implements CommandSet {
         RolloutCommands.DRY_RUN
     })
     public Details rollout(CommandSession session, ParsedArguments words) {
+        String plugin = words.word(0);
         return rollouts.run(
                 session,
                 RolloutKind.PLUGIN,
-                Map.of(RolloutKind.PLUGIN, words.word(0)),
+                Map.of(
+                        RolloutKind.PLUGIN,
+                        plugin.contains("/") ? Caller.of(session).resolve(plugin) : plugin),
                 words,
                 words.has("--controllers"));
     }

@@ -129,7 +129,7 @@ public final class UpdateCommands implements CommandSet {
                     With `--cluster`, the JSON has only `message`. See docs/operate/upgrade.md.""")
     @Descriptor("updates Gregor to a newer release, without a restart if the release allows it")
     @Arguments({
-        "FILE: the release's .tar.gz or folder, with its absolute path on the node's machine",
+        "FILE: the release's .tar.gz or folder, on the node's machine",
         FOR + ". With --cluster, how long the first node is watched; default 30s",
         DRY_RUN,
         "[--cluster]: updates all nodes, which must all have FILE; rolls all back if one refuses, or"
@@ -143,7 +143,7 @@ public final class UpdateCommands implements CommandSet {
     })
     @JsonNames("message changes{part how effect}")
     public Details apply(CommandSession session, ParsedArguments words) {
-        Path distribution = words.file(0);
+        Path distribution = words.file(0, Caller.of(session));
         if (words.has(CLUSTER)) {
             return lead(session, lines -> cluster().apply(distribution, terms(session, words), restarts(words), lines));
         }

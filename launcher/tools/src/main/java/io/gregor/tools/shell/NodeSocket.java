@@ -13,14 +13,27 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The shell's socket of a node. Each command has a connection of its own. Immutable. */
-public record NodeSocket(Path path) {
+/**
+ * The shell's socket of a node. Each command has a connection of its own. Immutable.
+ *
+ * @param directory where the relative paths in commands begin; empty for none
+ */
+public record NodeSocket(Path path, String directory) {
     /** What Java puts in place of bytes that it cannot decode. */
     private static final char UNDECODED = 0xFFFD;
+
+    /** A socket for commands without relative paths. */
+    public NodeSocket(Path path) {
+        this(path, "");
+    }
 
     /** The socket of the node that runs on this home. */
     public static NodeSocket of(Path home) {
         return new NodeSocket(home.resolve("run/gregor.sock"));
+    }
+
+    NodeSocket in(String workingDirectory) {
+        return new NodeSocket(path, workingDirectory);
     }
 
     /** Sends one command line, or the words of a command. Prints the reply and returns its status. */
@@ -30,15 +43,20 @@ public record NodeSocket(Path path) {
             err.println("gregor: the command has bytes that are not valid text; use UTF-8 and a UTF-8 locale");
             return 2;
         }
+        boolean tellsDirectory = !directory.isEmpty() && directory.indexOf(UNDECODED) < 0;
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(path));
-            ByteBuffer bytes = UTF_8.encode(request);
+            ByteBuffer bytes = UTF_8.encode(tellsDirectory ? "\0--directory\0" + directory + request : request);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
             channel.shutdownOutput();
-            return new ShellReply(Channels.newInputStream(channel)).copyTo(out, err);
+            ShellReply reply = new ShellReply(Channels.newInputStream(channel));
+            if (!tellsDirectory || !reply.refusesDirectory()) {
+                return reply.copyTo(out, err);
+            }
         }
+        return in("").send(arguments, out, err);
     }
 
     /** A command's status, and its output followed by its errors. */

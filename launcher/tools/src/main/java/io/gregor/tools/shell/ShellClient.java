@@ -17,7 +17,7 @@ public final class ShellClient {
     /** Takes the words of a command, or one command line. Without arguments, reads lines from standard input. */
     public static void main(String[] args) {
         Path home = Path.of(System.getProperty("gregor.home", "."));
-        NodeSocket node = NodeSocket.of(home);
+        NodeSocket node = NodeSocket.of(home).in(System.getProperty("user.dir", ""));
         PrintStream err = new PrintStream(System.err, true, UTF_8);
         Session session = new Session(node, System.in, new PrintStream(System.out, true, UTF_8), err);
         int status = 1;

@@ -14,10 +14,25 @@ import java.io.PushbackInputStream;
  * main thread.
  */
 final class ShellReply {
+    /** Comes first if the node has taken the client's working directory. */
+    private static final int DIRECTORY_TAKEN = 1;
+
     private final PushbackInputStream in;
 
     ShellReply(InputStream in) {
         this.in = new PushbackInputStream(in);
+    }
+
+    /**
+     * Call it first after a request with a working directory. Returns whether the node is too old for that: it has taken
+     * the option for an unknown command, and has run nothing.
+     */
+    boolean refusesDirectory() throws IOException {
+        int first = in.read();
+        if (first > DIRECTORY_TAKEN) {
+            in.unread(first);
+        }
+        return first == 0;
     }
 
     /**

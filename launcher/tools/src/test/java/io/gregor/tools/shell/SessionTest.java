@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionTest {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    private volatile boolean takesDirectory;
     private NodeSocket node;
     private ServerSocketChannel server;
 
@@ -68,6 +69,25 @@ class SessionTest {
         assertThat(screen.toString(UTF_8)).isEqualTo("warning\n");
     }
 
+    @Test
+    void tellsItsDirectory() throws IOException {
+        takesDirectory = true;
+        node = node.in("/my files");
+
+        assertThat(run(false, "plugin:try a.jar --yes\n")).isZero();
+        assertThat(requests).containsExactly("|--directory|/my files|plugin:try a.jar --yes");
+        assertThat(screen.toString(UTF_8)).isEqualTo("done\n");
+    }
+
+    @Test
+    void anOlderNodeGetsTheCommandWithoutTheDirectory() throws IOException {
+        node = node.in("/my files");
+
+        assertThat(run(false, "", "cluster:restart", "--yes")).isZero();
+        assertThat(requests).hasSize(2).endsWith("|cluster:restart|--yes");
+        assertThat(screen.toString(UTF_8)).isEqualTo("done\n");
+    }
+
     private int run(boolean isTerminal, String typed, String... arguments) throws IOException {
         PrintStream out = new PrintStream(screen, true, UTF_8);
         return new Session(node, new ByteArrayInputStream(typed.getBytes(UTF_8)), out, out)
@@ -79,6 +99,12 @@ class SessionTest {
             try (SocketChannel client = server.accept()) {
                 String request = new String(Channels.newInputStream(client).readAllBytes(), UTF_8);
                 requests.add(request.replace('\0', '|'));
+                if (request.startsWith("\0--directory\0")) {
+                    client.write(UTF_8.encode(takesDirectory ? "\1" : "\0\0" + "1\nunknown command=--directory\n"));
+                    if (!takesDirectory) {
+                        continue;
+                    }
+                }
                 client.write(UTF_8.encode(request.endsWith("--yes") ? "\0done\n\0" + "0" : "\0warning\n\0" + "3"));
             } catch (IOException closed) {
                 return;

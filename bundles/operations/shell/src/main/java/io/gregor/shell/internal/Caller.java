@@ -5,6 +5,7 @@ import io.gregor.internal.shell.PluginRoutes;
 import io.gregor.shared.text.Printable;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,11 +23,22 @@ import org.jspecify.annotations.Nullable;
  * @param source how the command has reached the node, for the journal
  * @param rights null for a user who may do everything
  * @param check throws if the user may not make a change of settings; null for a user who may make any
+ * @param directory the working directory of the user's client; empty if it has not told it
  */
 public record Caller(
-        String user, String source, PluginRoutes.@Nullable Invoker rights, @Nullable Consumer<Proposal> check) {
+        String user,
+        String source,
+        PluginRoutes.@Nullable Invoker rights,
+        @Nullable Consumer<Proposal> check,
+        String directory) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
+
+    /** A user without a working directory. */
+    public Caller(
+            String user, String source, PluginRoutes.@Nullable Invoker rights, @Nullable Consumer<Proposal> check) {
+        this(user, source, rights, check, "");
+    }
 
     /** A user who sees everything. */
     public Caller(String user, String source) {
@@ -60,6 +72,18 @@ public record Caller(
     /** Returns the user of this session. */
     public static Caller of(CommandSession session) {
         return session.get(VARIABLE) instanceof Caller caller ? caller : ofProcess();
+    }
+
+    /** The same user in a working directory. */
+    public Caller in(String workingDirectory) {
+        return new Caller(user, source, rights, check, workingDirectory);
+    }
+
+    /** A path as the user means it. It stays relative if the working directory is unknown. */
+    public String resolve(String path) {
+        return directory.isEmpty() || path.startsWith("/")
+                ? path
+                : Path.of(directory, path).toString();
     }
 
     /** Whether the command has come through a socket of the node, which only the node's own user can open. */

@@ -41,10 +41,10 @@ public final class ParsedArguments {
     /**
      * Returns the required argument at this position as a file that the node reads.
      *
-     * @throws IllegalArgumentException if its path is not absolute
+     * @throws IllegalArgumentException if its path is relative, and the caller has no working directory
      */
-    public Path file(int place) {
-        Path file = Path.of(word(place));
+    public Path file(int place, Caller caller) {
+        Path file = Path.of(caller.resolve(word(place)));
         if (!file.isAbsolute()) {
             throw new IllegalArgumentException(
                     "FILE=" + file + " must be an absolute path, because the node reads it: begin it with /");

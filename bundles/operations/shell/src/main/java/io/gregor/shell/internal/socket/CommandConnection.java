@@ -37,6 +37,12 @@ final class CommandConnection implements Runnable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.shell.internal.CommandConnection");
     private static final Duration GRACE = Duration.ofSeconds(5);
 
+    /** The first word of a request whose second is the client's working directory. */
+    private static final String DIRECTORY = "--directory";
+
+    /** The byte before the reply to such a request. An older node sends none, and runs nothing. */
+    private static final byte DIRECTORY_TAKEN = 1;
+
     private enum Stage {
         WAITING,
         READING,
@@ -91,7 +97,13 @@ final class CommandConnection implements Runnable {
         String request = new String(bytes, StandardCharsets.UTF_8);
         boolean hasArguments = request.startsWith("\0");
         List<String> arguments = hasArguments ? List.of(request.substring(1).split("\0", -1)) : List.of(request);
-        int status = runner.run(arguments, Caller.at(channel), out, hasArguments ? out.separateErrors() : out);
+        Caller caller = Caller.at(channel);
+        if (arguments.size() > 2 && arguments.get(0).equals(DIRECTORY)) {
+            channel.write(ByteBuffer.wrap(new byte[] {DIRECTORY_TAKEN}));
+            caller = caller.in(arguments.get(1));
+            arguments = arguments.subList(2, arguments.size());
+        }
+        int status = runner.run(arguments, caller, out, hasArguments ? out.separateErrors() : out);
         out.end(status);
     }
 

@@ -43,13 +43,23 @@ class CommandConnectionFuzzTest {
         }
     }
 
+    @Test
+    void aWorkingDirectoryIsAcknowledgedAndIsNoWordOfTheCommand() throws IOException {
+        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            server.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+
+            assertThat(exchange(server, "\0--directory\0/home/\0a\0b".getBytes(UTF_8)))
+                    .isEqualTo("\1\0/home/a|b\n\0" + "2\n");
+        }
+    }
+
     private static String exchange(ServerSocketChannel server, byte[] request) throws IOException {
         try (SocketChannel client = SocketChannel.open(server.getLocalAddress())) {
             client.setOption(StandardSocketOptions.SO_SNDBUF, ROOM_BYTES);
             client.write(ByteBuffer.wrap(request));
             client.shutdownOutput();
             CommandLine echo = (words, caller, out, errors) -> {
-                new PrintStream(out, true, UTF_8).print(String.join("|", words) + "\n");
+                new PrintStream(out, true, UTF_8).print(caller.directory() + String.join("|", words) + "\n");
                 return 2;
             };
             SocketChannel accepted = server.accept();
