@@ -2,7 +2,9 @@ package io.gregor.testing;
 
 import io.gregor.api.shell.CommandCall;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -28,6 +32,8 @@ public final class FakeCommandCall implements CommandCall {
     private final Set<List<?>> rights = new HashSet<>();
     private final List<String> progress = new CopyOnWriteArrayList<>();
     private final Map<String, @Nullable String> changed = new TreeMap<>();
+    private final Map<String, Map<String, String>> stored = new HashMap<>();
+    private Path directory = Path.of("");
     private @Nullable KafkaPrincipal principal;
 
     private FakeCommandCall(List<String> words) {
@@ -49,6 +55,23 @@ public final class FakeCommandCall implements CommandCall {
     public FakeCommandCall allow(AclOperation operation, ResourceType type, String name) {
         rights.add(List.of(operation, type, name));
         return this;
+    }
+
+    /** Gives the caller a working directory. Without one, {@link #file} refuses a relative path. */
+    public FakeCommandCall in(Path workingDirectory) {
+        directory = workingDirectory.toAbsolutePath();
+        return this;
+    }
+
+    /** Gives a topic the settings that the function of {@code changeTopic} finds. */
+    public FakeCommandCall stored(String topic, Map<String, String> values) {
+        stored.put(topic, new HashMap<>(values));
+        return this;
+    }
+
+    @Override
+    public Path file(String argument) {
+        return CommandCall.super.file(directory.resolve(argument).toString());
     }
 
     /** The lines of progress so far. */
@@ -99,14 +122,29 @@ public final class FakeCommandCall implements CommandCall {
         return principal == null || rights.contains(List.of(operation, type, name));
     }
 
-    /** The settings that the command has changed; null for a deleted key. Nothing checks or applies them. */
+    /** The settings that the command has changed; null for a deleted key. Nothing checks them. */
     public Map<String, @Nullable String> changed() {
         return Collections.unmodifiableMap(changed);
     }
 
     @Override
     public String changeTopic(String topic, Map<String, @Nullable String> values) {
-        return change(ResourceType.TOPIC, topic, values);
+        String line = change(ResourceType.TOPIC, topic, values);
+        if (!has("--dry-run")) {
+            Map<String, String> own = stored.computeIfAbsent(topic, first -> new HashMap<>());
+            values.forEach((key, value) -> own.compute(key, (same, previous) -> value));
+        }
+        return line;
+    }
+
+    /** Calls the function once, with the values of {@link #stored} and of this call's earlier changes. */
+    @Override
+    public String changeTopic(
+            String topic, ConfigDef keys, Function<Map<String, String>, Map<String, @Nullable String>> change) {
+        require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
+        Map<String, String> own = new HashMap<>(stored.getOrDefault(topic, Map.of()));
+        own.keySet().retainAll(keys.names());
+        return changeTopic(topic, change.apply(own));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.topics.PluginTopicChanges;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
 import io.gregor.shell.internal.Preview;
@@ -14,13 +15,18 @@ import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.plugin.SettingChanges;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
+import io.gregor.shell.internal.topic.Topics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -33,6 +39,8 @@ public final class TopicChanges implements SettingChanges {
     private static final long NONE = -1;
     private static final long JOURNAL_LIMIT_S = 30;
     private static final int SHOWN_CHARS = 60;
+    private static final int ATTEMPTS = 30;
+    private static final long BACKOFF_MS = 20;
 
     private final ClusterAccess cluster;
     private final ChangeSubmitter changes;
@@ -55,20 +63,43 @@ public final class TopicChanges implements SettingChanges {
     @Override
     public String changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun) {
         TopicChange change = new TopicChange(topic, values);
-        requireOnAllBrokers(caller, change);
-        return make(caller, change, isDryRun, NONE).message();
+        return make(caller, topic, image -> requireOnAllBrokers(based(change, image)), isDryRun, NONE)
+                .message();
     }
 
-    /** A broker without the plugin would stop serving the topic. */
-    private void requireOnAllBrokers(Caller caller, TopicChange change) {
-        caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, change.topic());
+    @Override
+    public String changeTopic(
+            Caller caller,
+            String topic,
+            Set<String> keys,
+            Function<Map<String, String>, Map<String, @Nullable String>> change,
+            boolean isDryRun) {
+        Function<MetadataImage, TopicChange> plan = image -> {
+            Map<String, String> stored = TopicChange.stored(image, topic);
+            stored.keySet().retainAll(keys);
+            return requireOnAllBrokers(new TopicChange(topic, change.apply(stored)).expecting(image));
+        };
+        return make(caller, topic, plan, isDryRun, NONE).message();
+    }
+
+    /** The journal takes the previous values from the image. Kafka's keys alone must work with its controller too. */
+    private static TopicChange based(TopicChange change, MetadataImage image) {
+        return change.values().keySet().stream().anyMatch(PluginTopicConfigs::isOfPlugin)
+                ? change.expecting(image)
+                : change;
+    }
+
+    /** A broker without the plugin, or with a version that cannot read the values, would stop serving the topic. */
+    private TopicChange requireOnAllBrokers(TopicChange change) {
         if (!change.values().containsKey(PluginTopicChanges.FORCE)) {
             cluster.with(calls -> new TopicConfigs(calls, nodeId).checkEverywhere(change));
         }
+        return change;
     }
 
     Details apply(Caller caller, TopicChange change, boolean isDryRun) {
-        return make(caller, change, isDryRun, NONE).details(isDryRun);
+        return make(caller, change.topic(), image -> based(change, image), isDryRun, NONE)
+                .details(isDryRun);
     }
 
     Details undo(Caller caller, JournalEntry entry, boolean isDryRun) {
@@ -78,14 +109,15 @@ public final class TopicChanges implements SettingChanges {
         if (entry.before().containsValue(SecretKeys.HIDDEN) || entry.after().containsValue(SecretKeys.HIDDEN)) {
             throw new IllegalArgumentException(refused + "the journal does not keep its secret values; use topic:set");
         }
-        MetadataImage image = cluster.image();
-        if (!back.subjects(image, back.values().keySet(), TopicChange.stored(image, back.topic())::get)
-                .equals(entry.after())) {
-            throw new IllegalArgumentException(refused + "topic=" + back.topic()
-                    + " was changed or made again since; see topic:settings " + back.topic());
-        }
-        requireOnAllBrokers(caller, back);
-        return make(caller, back, isDryRun, entry.number()).details(isDryRun);
+        Function<MetadataImage, TopicChange> plan = image -> {
+            if (!back.subjects(image, back.values().keySet(), TopicChange.stored(image, back.topic())::get)
+                    .equals(entry.after())) {
+                throw new IllegalArgumentException(refused + "topic=" + back.topic()
+                        + " was changed or made again since; see topic:settings " + back.topic());
+            }
+            return requireOnAllBrokers(based(back, image));
+        };
+        return make(caller, back.topic(), plan, isDryRun, entry.number()).details(isDryRun);
     }
 
     private record Made(Table changes, @Nullable Long number, String message) {
@@ -95,10 +127,30 @@ public final class TopicChanges implements SettingChanges {
         }
     }
 
-    private Made make(Caller caller, TopicChange change, boolean isDryRun, long undoes) {
-        caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, change.topic());
+    /** Plans a change from the present metadata, and again whenever another change of the topic comes first. */
+    private Made make(
+            Caller caller, String topic, Function<MetadataImage, TopicChange> plan, boolean isDryRun, long undoes) {
+        caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
+        for (int attempt = 1; ; attempt++) {
+            MetadataImage image = cluster.image();
+            Topics.find(image, topic, OptionalInt.empty());
+            try {
+                return store(caller, image, plan.apply(image), isDryRun, undoes);
+            } catch (TopicConfigs.OvertakenException overtaken) {
+                if (attempt == ATTEMPTS) {
+                    throw new IllegalArgumentException(
+                            "topic=" + topic + " is not changed: others changed its settings first, attempts="
+                                    + ATTEMPTS + "; try again",
+                            overtaken);
+                }
+                // At random, so that the same rival does not win each time.
+                Time.SYSTEM.sleep(ThreadLocalRandom.current().nextLong(attempt * BACKOFF_MS));
+            }
+        }
+    }
+
+    private Made store(Caller caller, MetadataImage image, TopicChange change, boolean isDryRun, long undoes) {
         Journal journal = LateServices.require(changes.journal, "the journal is not open yet");
-        MetadataImage image = cluster.image();
         List<String> keys = change.pendingKeys(image);
         Set<String> open = cluster.with(calls -> new TopicConfigs(calls, nodeId).alter(change, isDryRun));
         Function<String, @Nullable String> before = shown(TopicChange.stored(image, change.topic())::get, open);
@@ -110,6 +162,12 @@ public final class TopicChanges implements SettingChanges {
             return new Made(
                     table, null, subject + (keys.isEmpty() ? " has these values already" : " would be changed"));
         }
+        // Somebody else may replace the new values at once, so any value but the previous one ends the wait.
+        Map<String, String> previous = TopicChange.stored(image, change.topic());
+        cluster.await(now -> {
+            Map<String, String> stored = TopicChange.stored(now, change.topic());
+            return keys.stream().anyMatch(key -> !Objects.equals(stored.get(key), previous.get(key)));
+        });
         long number = journal.addUndoable(
                         caller.user(),
                         caller.source(),
@@ -118,7 +176,6 @@ public final class TopicChanges implements SettingChanges {
                         undoes)
                 .completeOnTimeout(NONE, JOURNAL_LIMIT_S, TimeUnit.SECONDS)
                 .join();
-        cluster.await(now -> change.pendingKeys(now).isEmpty());
         return new Made(
                 table,
                 number,

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
@@ -56,10 +58,11 @@ public interface CommandCall {
     }
 
     /**
-     * Returns an argument as the path of a file on the node.
+     * Returns an argument as the path of a file on the node. A relative path begins in the working directory of {@code
+     * gregor shell}.
      *
      * @throws AuthorizationException unless the caller is the node's own user
-     * @throws IllegalArgumentException if the path is not absolute
+     * @throws IllegalArgumentException if the path is relative, and the client has not told its directory
      */
     default Path file(String argument) {
         if (context().isPresent()) {
@@ -81,8 +84,9 @@ public interface CommandCall {
 
     /**
      * Changes settings of a topic as {@code topic:set} does: all or none, with an entry in the journal that {@code
-     * change:undo} takes back. With {@code --dry-run}, it only checks. Each running broker must accept the values, unless
-     * they include {@code gregor.force=true}. Blocks until this node has them.
+     * change:undo} takes back. With {@code --dry-run}, it only checks. If it sets a key {@code filter.*}, the
+     * plugin of each running broker must accept the values, unless they include {@code gregor.force=true}. Blocks until this
+     * node has them.
      *
      * @param topic a topic that exists
      * @param values null deletes a key
@@ -93,7 +97,23 @@ public interface CommandCall {
     String changeTopic(String topic, Map<String, @Nullable String> values);
 
     /**
-     * Like {@link #changeTopic}, for the settings of all nodes, as {@code config:set --cluster} changes them.
+     * Like {@link #changeTopic(String, Map)}, for values that depend on the stored ones, such as a list that gets one more
+     * rule. The changes are stored only if the topic's settings of plugins are still those that the function saw. Otherwise
+     * it is called again with the newer ones, so two users who change a topic at once lose nothing.
+     *
+     * @param topic a topic that exists
+     * @param keys the plugin's keys that the function reads
+     * @param change gets the stored texts of those keys, without defaults, and returns the changes; null deletes a key.
+     *     It runs on the calling thread, up to 30 times. What it throws ends the call, and nothing is stored
+     * @return a line for the user, with the number of the change
+     * @throws AuthorizationException unless the caller has ALTER_CONFIGS on the topic
+     * @throws IllegalArgumentException if the change is refused, or others have come first each time
+     */
+    String changeTopic(
+            String topic, ConfigDef keys, Function<Map<String, String>, Map<String, @Nullable String>> change);
+
+    /**
+     * Like {@link #changeTopic(String, Map)}, for the settings of all nodes, as {@code config:set --cluster} changes them.
      *
      * @param values the plugin's own keys; null deletes one
      * @return a line for the user, with the number of the change

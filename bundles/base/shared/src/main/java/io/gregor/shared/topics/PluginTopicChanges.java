@@ -28,7 +28,16 @@ public final class PluginTopicChanges {
      */
     public static final String CHECKED = "gregor.checked";
 
-    /** The controller's error if other values are stored than those of {@link #CHECKED}. */
+    /**
+     * With this key, a change holds only while the stored values have this {@link #digest}. The shell sends it to its own
+     * broker, which compares it and then sends the same digest as {@link #CHECKED}. So no controller needs to know it.
+     */
+    public static final String EXPECTED = "gregor.expected";
+
+    /** How a broker's refusal begins if it lacks the plugin of a key. Other nodes rely on it, also those of other releases. */
+    public static final String NO_PLUGIN = "no plugin of this broker defines key=";
+
+    /** The error if other values are stored than those of {@link #CHECKED} or {@link #EXPECTED}. */
     public static final Errors STALE = Errors.INVALID_UPDATE_VERSION;
 
     private static final Pattern KEY = Pattern.compile("(filter|plugin)\\.[a-z0-9-]{1,100}\\.[\\w.-]{1,100}");
@@ -40,7 +49,7 @@ public final class PluginTopicChanges {
 
     /** Whether a key in a request is one that Kafka's controller must not store. */
     public static boolean isOwn(String key) {
-        return PluginTopicConfigs.isOfPlugin(key) || key.equals(FORCE) || key.equals(CHECKED);
+        return PluginTopicConfigs.isOfPlugin(key) || key.equals(FORCE) || key.equals(CHECKED) || key.equals(EXPECTED);
     }
 
     /** Throws InvalidConfigurationException for a malformed key. */

@@ -56,9 +56,13 @@ record TopicCheck(Map<String, Owner> owners, MetadataImage image, int controller
         List<SettingChange> forwarded = new ArrayList<>();
         Map<String, @Nullable String> values = new TreeMap<>();
         boolean isForced = false;
+        boolean isConditional = false;
         for (SettingChange setting : settings) {
             if (setting.key().equals(PluginTopicChanges.FORCE)) {
                 isForced = !setting.isDelete() && Boolean.parseBoolean(setting.value());
+            } else if (setting.key().equals(PluginTopicChanges.EXPECTED)) {
+                requireStored(stored, setting.value());
+                isConditional = true;
             } else if (PluginTopicChanges.isOwn(setting.key())) {
                 PluginTopicChanges.requireKey(setting.key());
                 values.put(
@@ -68,7 +72,7 @@ record TopicCheck(Map<String, Owner> owners, MetadataImage image, int controller
                 forwarded.add(setting);
             }
         }
-        if (values.isEmpty()) {
+        if (values.isEmpty() && !isConditional) {
             return forwarded;
         }
         requireController();
@@ -88,10 +92,17 @@ record TopicCheck(Map<String, Owner> owners, MetadataImage image, int controller
         return forwarded;
     }
 
+    private void requireStored(Map<String, String> stored, @Nullable String digest) {
+        if (!PluginTopicChanges.digest(stored).equals(digest)) {
+            throw PluginTopicChanges.STALE.exception(
+                    "the settings of topic=" + topic + " have changed since they were read: try again");
+        }
+    }
+
     private ConfigDef definition(String key) {
         Owner owner = owners.get(PluginTopicConfigs.prefix(key));
         if (owner == null) {
-            throw new InvalidConfigurationException("no plugin of this broker defines key=" + key
+            throw new InvalidConfigurationException(PluginTopicChanges.NO_PLUGIN + key
                     + ": deploy it on all brokers first; plugin:list shows its state");
         }
         if (!owner.definition().names().contains(key)) {

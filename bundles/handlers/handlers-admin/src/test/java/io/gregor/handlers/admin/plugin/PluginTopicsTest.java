@@ -134,6 +134,23 @@ class PluginTopicsTest {
     }
 
     @Test
+    void aConditionalChangeIsNotRepeatedOnOtherValues() {
+        plugin(1, values -> {});
+        controller = () -> {
+            image = image(Map.of(KEY, "theirs"));
+            return new ApiError(PluginTopicChanges.STALE);
+        };
+        String digest = PluginTopicChanges.digest(Map.of());
+
+        ApiError error = alter(SettingChange.set(KEY, "x"), SettingChange.set(PluginTopicChanges.EXPECTED, digest));
+
+        assertThat(error.error()).isEqualTo(PluginTopicChanges.STALE);
+        assertThat(forwarded)
+                .containsExactly(
+                        List.of(SettingChange.set(KEY, "x"), SettingChange.set(PluginTopicChanges.CHECKED, digest)));
+    }
+
+    @Test
     void aChangeThatStaysStaleIsGivenUp() {
         plugin(1, values -> {});
         controller = () -> new ApiError(PluginTopicChanges.STALE);
@@ -203,10 +220,10 @@ class PluginTopicsTest {
         return alter(SettingChange.set(key, value));
     }
 
-    private ApiError alter(SettingChange change) {
+    private ApiError alter(SettingChange... changes) {
         FakeRequest request = new FakeRequest(
                 new IncrementalAlterConfigsRequest(new IncrementalAlterConfigsRequestData(), (short) 1));
-        return topics.alter(request, List.of(new ResourceChange(ORDERS, List.of(change))), checked -> {
+        return topics.alter(request, List.of(new ResourceChange(ORDERS, List.of(changes))), checked -> {
                     forwarded.addAll(checked.values());
                     return CompletableFuture.completedFuture(Map.of(ORDERS, controller.get()));
                 })

@@ -19,6 +19,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,8 +27,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.requests.RequestContext;
@@ -151,9 +154,24 @@ record ProvidedCommand(
         }
 
         @Override
+        public Path file(String argument) {
+            return CommandCall.super.file(
+                    invoker instanceof ProvidedCommands.OwnUser own
+                            ? own.caller().resolve(argument)
+                            : argument);
+        }
+
+        @Override
         public String changeTopic(String topic, Map<String, @Nullable String> values) {
             require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
             return changes.get().changeTopic(caller(), topic, values, has("--dry-run"));
+        }
+
+        @Override
+        public String changeTopic(
+                String topic, ConfigDef keys, Function<Map<String, String>, Map<String, @Nullable String>> change) {
+            require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
+            return changes.get().changeTopic(caller(), topic, keys.names(), change, has("--dry-run"));
         }
 
         @Override

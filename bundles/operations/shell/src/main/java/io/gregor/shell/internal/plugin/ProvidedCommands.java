@@ -238,12 +238,16 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
                 throw new IllegalArgumentException(
                         "command=" + name + " is not Gregor's on this node; run it in the shell");
             }
-            return use(
-                    name, command -> command.run(new OwnUser(caller.user()), ProgressWaiter.console(session), typed));
+            return use(name, command -> command.run(new OwnUser(caller), ProgressWaiter.console(session), typed));
         }
     }
 
-    record OwnUser(String who) implements PluginRoutes.Invoker {
+    record OwnUser(Caller caller) implements PluginRoutes.Invoker {
+        @Override
+        public String who() {
+            return caller.user();
+        }
+
         @Override
         public Optional<RequestContext> clusterUser() {
             return Optional.empty();

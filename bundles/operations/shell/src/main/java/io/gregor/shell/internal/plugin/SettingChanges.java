@@ -2,12 +2,22 @@ package io.gregor.shell.internal.plugin;
 
 import io.gregor.shell.internal.Caller;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Changes settings for a plugin's command, and returns what to tell its user. Shared: any thread. */
 public interface SettingChanges {
     /** See {@code CommandCall.changeTopic}. */
     String changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun);
+
+    /** The same with a function, which gets the stored values of these keys. */
+    String changeTopic(
+            Caller caller,
+            String topic,
+            Set<String> keys,
+            Function<Map<String, String>, Map<String, @Nullable String>> change,
+            boolean isDryRun);
 
     /** See {@code CommandCall.changeCluster}. */
     String changeCluster(Caller caller, Map<String, @Nullable String> values, boolean isDryRun);

@@ -48,12 +48,27 @@ public record TopicChange(String topic, Map<String, @Nullable String> values) {
         return stored;
     }
 
+    /** The same change, which holds only while the topic's settings of plugins are those of this image. */
+    public TopicChange expecting(MetadataImage image) {
+        Map<String, @Nullable String> all = new HashMap<>(values);
+        all.put(PluginTopicChanges.EXPECTED, PluginTopicChanges.digest(PluginTopicConfigs.of(image, topic)));
+        return new TopicChange(topic, all);
+    }
+
+    /** The change as another broker can check it, whose release may be older and whose metadata may be behind. */
+    TopicChange unconditional() {
+        Map<String, @Nullable String> all = new HashMap<>(values);
+        all.remove(PluginTopicChanges.EXPECTED);
+        return new TopicChange(topic, all);
+    }
+
     /** The keys whose values in the image are not the new ones. */
     public List<String> pendingKeys(MetadataImage image) {
         Map<String, String> stored = stored(image, topic);
         return values.keySet().stream()
-                .filter(key ->
-                        !key.equals(PluginTopicChanges.FORCE) && !Objects.equals(stored.get(key), values.get(key)))
+                .filter(key -> !key.equals(PluginTopicChanges.FORCE)
+                        && !key.equals(PluginTopicChanges.EXPECTED)
+                        && !Objects.equals(stored.get(key), values.get(key)))
                 .sorted()
                 .toList();
     }

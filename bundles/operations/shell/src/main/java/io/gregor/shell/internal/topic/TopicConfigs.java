@@ -3,8 +3,10 @@ package io.gregor.shell.internal.topic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.text.Printable;
+import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
@@ -42,6 +44,18 @@ import org.jspecify.annotations.Nullable;
 public record TopicConfigs(BrokerCalls calls, int brokerId) {
     private static final int ALTER_TIMEOUT_MS = 30_000;
     private static final int ABOUT_LENGTH = 100;
+
+    /** Longer than a broker gives its plugins. */
+    private static final int CHECK_TIMEOUT_MS = 15_000;
+
+    /** Another change of the topic has come first, and nothing is stored. */
+    public static final class OvertakenException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        OvertakenException(String message) {
+            super(message);
+        }
+    }
 
     /** A row for each key. */
     public Table show(String topic) {
@@ -115,29 +129,69 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
         return open;
     }
 
-    /** Has each running broker check a change that guards the topic with a further filter, and returns them. */
+    /**
+     * Has the other running brokers check a change that sets a key of a filter, and returns them. A further filter needs
+     * the consent of each. Otherwise only those count that have the plugin and respond: the change cannot harm the rest.
+     */
     public List<Integer> checkEverywhere(TopicChange change) {
         Topics.find(calls.image(), change.topic(), OptionalInt.empty());
-        Set<String> added = new HashSet<>(change.values().keySet());
-        added.removeIf(key -> change.values().get(key) == null);
-        if (PluginTopicConfigs.filterNames(
-                        PluginTopicConfigs.of(calls.image(), change.topic()).keySet())
-                .containsAll(PluginTopicConfigs.filterNames(added))) {
+        Set<String> set = new HashSet<>(change.values().keySet());
+        set.removeIf(key -> change.values().get(key) == null);
+        Set<String> filters = PluginTopicConfigs.filterNames(set);
+        if (filters.isEmpty()) {
             return List.of();
         }
         send(change, true, "topic=" + change.topic() + " is not changed");
         List<Integer> others =
                 calls.brokers().stream().filter(id -> id != brokerId).toList();
-        others.forEach(id -> new TopicConfigs(calls, id)
-                .send(
-                        change,
-                        true,
-                        "broker=" + id + " could not serve topic=" + change.topic()
-                                + "; bring the plugin there with plugin:enable NAME --cluster or plugin:rollout"));
+        TopicChange plain = change.unconditional();
+        if (PluginTopicConfigs.filterNames(
+                        PluginTopicConfigs.of(calls.image(), change.topic()).keySet())
+                .containsAll(filters)) {
+            checkVersions(others, plain);
+        } else {
+            others.forEach(id -> new TopicConfigs(calls, id)
+                    .send(
+                            plain,
+                            true,
+                            "broker=" + id + " could not serve topic=" + change.topic()
+                                    + "; bring the plugin there with plugin:enable NAME --cluster or plugin:rollout"));
+        }
         return others;
     }
 
+    private void checkVersions(List<Integer> brokers, TopicChange change) {
+        Map<Integer, IncrementalAlterConfigsRequest.Builder> requests = new TreeMap<>();
+        brokers.forEach(id -> requests.put(id, request(change, true)));
+        GregorNodes.brokersWithoutGuards(calls.image().cluster()).forEach(requests::remove);
+        calls.ask(requests, IncrementalAlterConfigsResponse.class, CHECK_TIMEOUT_MS)
+                .forEach((id, response) -> {
+                    if (!String.valueOf(response.data().responses().get(0).errorMessage())
+                            .startsWith(PluginTopicChanges.NO_PLUGIN)) {
+                        require(
+                                response,
+                                "broker=" + id + " refuses these values for topic=" + change.topic()
+                                        + "; if its plugin is older, update that first with plugin:rollout");
+                    }
+                });
+    }
+
     private void send(TopicChange wanted, boolean isDryRun, String failed) {
+        require(
+                calls.call(
+                        brokerId, request(wanted, isDryRun), IncrementalAlterConfigsResponse.class, ALTER_TIMEOUT_MS),
+                failed);
+    }
+
+    private static void require(IncrementalAlterConfigsResponse response, String failed) {
+        var result = response.data().responses().get(0);
+        if (result.errorCode() == PluginTopicChanges.STALE.code()) {
+            throw new OvertakenException(failed + ": " + result.errorMessage());
+        }
+        BrokerCalls.require(result.errorCode(), result.errorMessage(), failed);
+    }
+
+    private static IncrementalAlterConfigsRequest.Builder request(TopicChange wanted, boolean isDryRun) {
         List<AlterableConfig> changes = new ArrayList<>();
         wanted.values()
                 .forEach((key, value) -> changes.add(new AlterableConfig()
@@ -156,15 +210,7 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
         }
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData().setValidateOnly(isDryRun);
         request.resources().add(resource);
-        var result = calls.call(
-                        brokerId,
-                        new IncrementalAlterConfigsRequest.Builder(request),
-                        IncrementalAlterConfigsResponse.class,
-                        ALTER_TIMEOUT_MS)
-                .data()
-                .responses()
-                .get(0);
-        BrokerCalls.require(result.errorCode(), result.errorMessage(), failed);
+        return new IncrementalAlterConfigsRequest.Builder(request);
     }
 
     private List<DescribeConfigsResourceResult> describe(String topic) {

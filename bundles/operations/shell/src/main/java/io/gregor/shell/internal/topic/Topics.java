@@ -150,7 +150,7 @@ public record Topics(BrokerCalls calls) {
     public record Wanted(String name, int partitions, int replicas, Map<String, String> config) {}
 
     /** Returns a topic that has this partition, if one is named. */
-    static TopicImage find(MetadataImage image, String name, OptionalInt partition) {
+    public static TopicImage find(MetadataImage image, String name, OptionalInt partition) {
         TopicImage topic = image.topics().getTopic(name);
         if (topic == null) {
             throw new IllegalArgumentException(

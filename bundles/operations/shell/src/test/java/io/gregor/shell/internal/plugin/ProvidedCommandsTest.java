@@ -134,9 +134,13 @@ class ProvidedCommandsTest {
     }
 
     private Result shell(String... words) {
+        return shell(new Caller("jane"), words);
+    }
+
+    private Result shell(Caller caller, String... words) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = new CommandRunner(processor, commands).run(List.of(words), new Caller("jane"), output, errors);
+        int status = new CommandRunner(processor, commands).run(List.of(words), caller, output, errors);
         return new Result(
                 status, output.toString(UTF_8).strip(), errors.toString(UTF_8).strip());
     }
@@ -264,6 +268,14 @@ class ProvidedCommandsTest {
         assertThat(route("rule:dry-run", "orders", "--schema=/order.json").status())
                 .isEqualTo(PluginRoutes.DENIED);
         assertThat(shell("rule:dry-run orders --schema order.json").errors()).contains("must be an absolute path");
+    }
+
+    @Test
+    void aRelativePathBeginsInTheClientsDirectory() {
+        Caller jane = new Caller("jane").in("/home/jane");
+
+        assertThat(shell(jane, "rule:dry-run orders --schema a.json").output()).contains(" /home/jane/a.json");
+        assertThat(shell(jane, "rule:dry-run orders --schema /b.json").output()).contains(" /b.json");
     }
 
     /** A next version that asks for more. */
