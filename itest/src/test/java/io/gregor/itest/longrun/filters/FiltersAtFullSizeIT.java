@@ -10,6 +10,7 @@ import io.gregor.itest.shipped.Batches;
 import io.gregor.itest.shipped.Operator;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ class FiltersAtFullSizeIT {
                 .toList();
 
         var responses = requests.stream()
-                .map(request -> Background.supply(() -> Batches.result(send(request))))
+                .map(request -> Background.supply(() -> resultOf(request)))
                 .toList();
 
         assertThat(responses.stream().map(Waits::get)).containsOnly("offset 0");
@@ -218,6 +219,14 @@ class FiltersAtFullSizeIT {
     private static ProduceResponse send(ProduceRequest request) throws IOException {
         try (RawClient client = RawClient.connect(node.port())) {
             return (ProduceResponse) client.call(request, 0);
+        }
+    }
+
+    private String resultOf(ProduceRequest request) {
+        try {
+            return Batches.result(send(request));
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
         }
     }
 
