@@ -6,6 +6,7 @@ import io.gregor.itest.groups.GroupFailoverCases;
 import io.gregor.itest.plugins.CatchUpCases;
 import io.gregor.itest.plugins.RecordFilterCases;
 import io.gregor.itest.plugins.RolloutCases;
+import io.gregor.itest.plugins.TopicRuleCases;
 import io.gregor.itest.plugins.services.PluginServicesCases;
 import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
@@ -65,6 +66,9 @@ class ClusterIT {
 
     @Nested
     class RecordFilters extends RecordFilterCases {}
+
+    @Nested
+    class TopicRule extends TopicRuleCases {}
 
     @Nested
     class Contract extends ContractCases {}
