@@ -24,6 +24,7 @@
     <module>bundles/base/shared</module>
     <module>sdk/testing</module>
     <module>sdk/testkit</module>
+    <module>sdk/rules</module>
     <module>bundles/operations/node</module>
     <module>bundles/network/transport</module>
     <module>bundles/network/dispatch</module>
@@ -173,6 +174,12 @@
       </dependency>
       <dependency>
         <groupId>io.gregor</groupId>
+        <artifactId>rules</artifactId>
+        <version>${project.version}</version>
+        <scope>provided</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.gregor</groupId>
         <artifactId>testing</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
@@ -277,7 +284,7 @@
 Bundle-SymbolicName: ${project.groupId}.${project.artifactId}
 Bundle-Name: Gregor ${project.artifactId}
 Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
--conditionalpackage: io.gregor.shared.*
+-conditionalpackage: io.gregor.shared.*,io.gregor.rules
 -noextraheaders: true
 -reproducible: true
 ]]></bnd>
