@@ -12,7 +12,7 @@ import io.gregor.balance.plan.Goal;
 import io.gregor.balance.plan.Layout;
 import io.gregor.balance.plan.Move;
 import io.gregor.balance.plan.Planner;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import io.gregor.shared.shell.JsonNames;
 import java.util.Collections;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.balance.plan.Move;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

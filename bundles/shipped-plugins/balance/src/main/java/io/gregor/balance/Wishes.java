@@ -1,7 +1,7 @@
 package io.gregor.balance;
 
 import io.gregor.balance.plan.Goal;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,10 +1,8 @@
 package io.gregor.faults;
 
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Durations;
+import io.gregor.rules.Words;
 import java.time.Duration;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -17,8 +15,6 @@ record Effect(Kind kind, String value) {
     static final long MAX_DELAY_MS = 300_000;
 
     private static final long MAX_THROTTLE_MS = 30_000;
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
-    private static final Map<String, Long> UNIT_MS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
 
     enum Kind {
         ERROR("=NOT_ENOUGH_REPLICAS"),
@@ -73,17 +69,8 @@ record Effect(Kind kind, String value) {
     }
 
     Duration time() {
-        return time(Words.of(kind), value, kind == Kind.DELAY ? MAX_DELAY_MS : MAX_THROTTLE_MS);
-    }
-
-    static Duration time(String key, String text, long maxMs) {
-        Matcher parts = TIME.matcher(text);
-        long timeMs = parts.matches() ? Long.parseLong(parts.group(1)) * UNIT_MS.getOrDefault(parts.group(2), 0L) : 0;
-        if (timeMs < 1 || timeMs > maxMs) {
-            throw new IllegalArgumentException(
-                    key + "=" + text + " must be from 1ms to " + maxMs / 1000 + "s, with the unit ms, s, m or h");
-        }
-        return Duration.ofMillis(timeMs);
+        return Durations.upTo(
+                Duration.ofMillis(kind == Kind.DELAY ? MAX_DELAY_MS : MAX_THROTTLE_MS), Words.of(kind), value);
     }
 
     TopicPartition partition() {

@@ -6,7 +6,8 @@ import io.gregor.api.shell.Panel;
 import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
-import io.gregor.shared.rules.RuleJson;
+import io.gregor.rules.Durations;
+import io.gregor.rules.RuleJson;
 import io.gregor.shared.shell.JsonNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,15 +64,19 @@ public final class FaultCommands implements CommandProvider {
                 "[--topic TOPIC]...: only these topics; each name may end in *",
                 "[--client ID]...: only these client ids",
                 "[--principal PRINCIPAL]...: only these principals",
+                "[--except PRINCIPAL]...: exempts these principals",
                 "[--node ID]...: only on these brokers",
                 "[--times N]: ends after N hits in the cluster, at most 1000",
-                "[--for TIME]: ends after this time, at most 24h; default: 10m",
+                "[--for TIME]: ends after this time, at most 1d; default: 10m",
                 DRY_RUN
             })
     public String set(CommandCall call) {
         long nowMs = faults.time.milliseconds();
         long untilMs = nowMs
-                + Effect.time("for", call.option("--for").orElse("10m"), FaultRule.MAX_LIFE_MS)
+                + Durations.upTo(
+                                Duration.ofMillis(FaultRule.MAX_LIFE_MS),
+                                "for",
+                                call.option("--for").orElse("10m"))
                         .toMillis();
         FaultRule rule = new FaultRule(
                 call.arguments().get(0),

@@ -6,7 +6,7 @@ import io.gregor.api.FiltersApis;
 import io.gregor.api.RequestFilter;
 import io.gregor.api.Suspendable;
 import io.gregor.api.cluster.Clients;
-import io.gregor.shared.rules.OwnClients;
+import io.gregor.rules.OwnClients;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.gregor.faults;
 
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.RuleJson;
+import io.gregor.rules.ClientSelector;
+import io.gregor.rules.Names;
+import io.gregor.rules.RuleJson;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.requests.RequestContext;
  */
 final class FaultRule {
     static final String PREFIX = "faults.rule.";
-    static final List<String> SELECTORS = List.of("api", "topic", "client", "principal", "node");
+    static final List<String> SELECTORS = List.of("api", "topic", "client", "principal", "except", "node");
     static final long MAX_LIFE_MS = TimeUnit.DAYS.toMillis(1);
 
     private static final int MAX_TIMES = 1_000;
@@ -39,8 +40,7 @@ final class FaultRule {
     final LongAdder hits = new LongAdder();
 
     private final Set<ApiKeys> apis;
-    private final Names clients;
-    private final Names principals;
+    private final ClientSelector clients;
     private final List<Long> nodes;
     private final Set<Runnable> delays = ConcurrentHashMap.newKeySet();
     private volatile boolean isRemoved;
@@ -51,8 +51,7 @@ final class FaultRule {
                 .toList());
         effect = Effect.parse(json.text("effect", ""));
         topics = new Names(json.texts("topic"));
-        clients = new Names(json.texts("client"));
-        principals = Names.ofPrincipals(json.texts("principal"));
+        clients = ClientSelector.of(json);
         nodes = json.texts("node").stream()
                 .map(id -> number("node", id, 0, Integer.MAX_VALUE))
                 .toList();
@@ -101,7 +100,7 @@ final class FaultRule {
     }
 
     boolean hasTopics() {
-        return !topics.patterns().isEmpty();
+        return !topics.isEmpty();
     }
 
     /** Differs from that of an earlier fault with this name. */
@@ -117,8 +116,7 @@ final class FaultRule {
     boolean selects(RequestContext sender, int nodeId) {
         return apis.contains(sender.header.apiKey())
                 && (nodes.isEmpty() || nodes.contains((long) nodeId))
-                && clients.admit(sender.clientId())
-                && principals.admit(Names.principal(sender));
+                && clients.selects(sender);
     }
 
     /** Completes after the effect's time, or when the fault ends. */

@@ -5,7 +5,7 @@ import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
-import io.gregor.shared.rules.RuleJson;
+import io.gregor.rules.RuleJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

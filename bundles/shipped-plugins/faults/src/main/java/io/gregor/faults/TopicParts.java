@@ -1,6 +1,6 @@
 package io.gregor.faults;
 
-import io.gregor.shared.rules.Names;
+import io.gregor.rules.Names;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;

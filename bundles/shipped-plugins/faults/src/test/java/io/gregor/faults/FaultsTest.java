@@ -96,12 +96,30 @@ class FaultsTest {
                 "--api=Produce",
                 "--client=other*",
                 "--principal=User:bob",
+                "--except=User:*",
                 "--node=7",
                 "--api=Metadata --topic=other"
             })
     void eachSelectorMustFit(String selector) {
         set("cut disconnect " + selector);
 
+        assertThat(send(faults).hasPassed()).isTrue();
+    }
+
+    @Test
+    void anExceptionSparesOnlyItsPrincipals() {
+        set("cut disconnect --except=User:bob");
+
+        assertThat(send(faults).isDisconnected()).isTrue();
+    }
+
+    @Test
+    void aFaultMayLastADay() {
+        set("cut disconnect --for=1d");
+
+        time.advanceMs(86_399_999);
+        assertThat(send(faults).isDisconnected()).isTrue();
+        time.advanceMs(1);
         assertThat(send(faults).hasPassed()).isTrue();
     }
 
@@ -124,7 +142,7 @@ class FaultsTest {
             crash                                 | effect=crash must be one of error, delay
             delay                                 | must be like delay=2s
             disconnect=now                        | must be like disconnect
-            delay=5                               | delay=5 must be from 1ms to 300s
+            delay=5                               | delay=5 must be from 1ms to 5m
             throttle=1m                           | throttle=1m must be from 1ms to 30s
             error=NONE                            | error=NONE must be
             move-leader=orders                    | must be like move-leader=orders-0

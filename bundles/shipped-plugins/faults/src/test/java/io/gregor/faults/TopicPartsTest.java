@@ -2,7 +2,7 @@ package io.gregor.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.shared.rules.Names;
+import io.gregor.rules.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

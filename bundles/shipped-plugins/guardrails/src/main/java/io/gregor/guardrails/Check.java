@@ -1,6 +1,6 @@
 package io.gregor.guardrails;
 
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.ShareGroupHeartbeatRequest;

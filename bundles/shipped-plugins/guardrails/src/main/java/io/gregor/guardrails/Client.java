@@ -1,8 +1,8 @@
 package io.gregor.guardrails;
 
 import io.gregor.api.cluster.Clients;
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.OwnClients;
+import io.gregor.rules.Names;
+import io.gregor.rules.OwnClients;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.requests.RequestContext;

@@ -1,11 +1,13 @@
 package io.gregor.guardrails;
 
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.RuleJson;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.ClientSelector;
+import io.gregor.rules.Durations;
+import io.gregor.rules.Names;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Words;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,9 +19,7 @@ final class Guardrail {
     static final String PREFIX = "guardrails.rule.";
     static final List<String> SELECTORS = List.of("principal", "except", "client", "software", "topic");
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,5})/([sm])");
-    private static final Pattern RANGE = Pattern.compile("(?:(\\d{1,10})([smhd]?))?\\.\\.(?:(\\d{1,10})([smhd]?))?");
-    private static final Map<String, Long> UNIT_MS =
-            Map.of("s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
+    private static final Pattern RANGE = Pattern.compile("(\\w*+)\\.\\.(\\w*+)");
 
     /** Each mode counts the requests that it hits. */
     enum Mode {
@@ -32,9 +32,7 @@ final class Guardrail {
     final RuleJson json;
     final Check check;
     final Mode mode;
-    private final Names principals;
-    private final Names exempt;
-    private final Names clients;
+    private final ClientSelector clients;
     private final Names software;
     private final Names topics;
     private final Predicate<Fact> breaks;
@@ -49,9 +47,7 @@ final class Guardrail {
         String limit = typed[1].replaceFirst("=$", "");
         check = Words.parse(Check.class, "check", typed[0]);
         mode = Words.parse(Mode.class, "mode", json.text("mode", "observe"));
-        principals = Names.ofPrincipals(json.texts("principal"));
-        exempt = Names.ofPrincipals(json.texts("except"));
-        clients = new Names(json.texts("client"));
+        clients = ClientSelector.of(json);
         software = new Names(json.texts("software"));
         topics = new Names(json.texts("topic"));
         rate = check.kind == Check.Kind.RATE ? rate(limit) : null;
@@ -59,16 +55,18 @@ final class Guardrail {
         require(
                 rate == null || mode != Mode.REFUSE,
                 "is a rate, and a refusal makes clients retry faster; use mode=throttle");
-        require(check.isOfTopics() || topics.patterns().isEmpty(), "concerns no topic; leave --topic out");
+        require(check.isOfTopics() || topics.isEmpty(), "concerns no topic; leave --topic out");
         require(
-                check != Check.MIN_VERSION || !software.patterns().isEmpty(),
+                check != Check.MIN_VERSION || !software.isEmpty(),
                 "needs --software, such as apache-kafka-java; connection:list shows the names");
     }
 
     private Rate rate(String limit) {
         Matcher parts = RATE.matcher(limit);
         requireForm(parts.matches());
-        return new Rate(Long.parseLong(parts.group(1)), Duration.ofMillis(scaled("1", parts.group(2))));
+        return new Rate(
+                Long.parseLong(parts.group(1)),
+                Durations.parse("1" + parts.group(2)).orElseThrow());
     }
 
     private Predicate<Fact> breach(String limit) {
@@ -82,9 +80,9 @@ final class Guardrail {
             }
             case RANGE -> {
                 Matcher parts = RANGE.matcher(limit);
-                requireForm(parts.matches() && (check == Check.RETENTION || limit.matches("[\\d.]++")));
-                long least = parts.group(1) == null ? 0 : scaled(parts.group(1), parts.group(2));
-                long most = parts.group(3) == null ? Long.MAX_VALUE : scaled(parts.group(3), parts.group(4));
+                requireForm(parts.matches());
+                long least = parts.group(1).isEmpty() ? 0 : bound(parts.group(1));
+                long most = parts.group(2).isEmpty() ? Long.MAX_VALUE : bound(parts.group(2));
                 requireForm(least <= most);
                 yield fact -> fact.amount() < least || fact.amount() > most;
             }
@@ -99,8 +97,15 @@ final class Guardrail {
         };
     }
 
-    private static long scaled(String number, String unit) {
-        return Long.parseLong(number) * UNIT_MS.getOrDefault(unit, 1L);
+    /** A retention without a unit is in milliseconds, like the topic's setting. */
+    private long bound(String text) {
+        if (check == Check.RETENTION) {
+            Optional<Duration> time = Durations.parse(text, "ms");
+            requireForm(time.isPresent());
+            return time.orElseThrow().toMillis();
+        }
+        requireForm(text.matches("\\d{1,10}"));
+        return Long.parseLong(text);
     }
 
     private void requireForm(boolean holds) {
@@ -116,9 +121,7 @@ final class Guardrail {
     /** For a rate, whether the fact counts. An unknown topic that is deleted could be a protected one. */
     boolean hits(Client client, Fact fact) {
         return fact.check() == check
-                && principals.admit(client.principal())
-                && !exempt.has(client.principal())
-                && clients.admit(client.id())
+                && clients.selects(client.principal(), client.id())
                 && software.admit(client.software().softwareName())
                 && (topics.admit(fact.topic())
                         || (check == Check.NO_DELETE && fact.topic().isEmpty()))

@@ -7,12 +7,12 @@ import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.guardrails.Guardrails.Cost;
-import io.gregor.shared.rules.RuleJson;
-import io.gregor.shared.rules.Tally;
-import io.gregor.shared.rules.Words;
+import io.gregor.guardrails.Guardrails.Hit;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Tally;
+import io.gregor.rules.Words;
 import io.gregor.shared.shell.JsonNames;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +126,7 @@ public final class GuardrailCommands implements CommandProvider {
     @JsonNames("rule check mode for hits")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("RULE", "CHECK", "MODE", "FOR", "HITS");
-        Map<String, Long> hits = guardrails.hits.sums(0, rows::note);
+        Map<String, Long> hits = guardrails.hits.sums(Hit.REQUESTS, rows::note);
         guardrails
                 .rules()
                 .forEach(rule -> rows.add(
@@ -147,17 +147,16 @@ public final class GuardrailCommands implements CommandProvider {
     @JsonNames("rule principal clientId hits lastAtMs topic example")
     public Rows hits(CommandCall call) {
         Rows rows = new Rows("RULE", "PRINCIPAL", "CLIENT-ID", "HITS", "LAST=lastAtMs", "TOPIC", "EXAMPLE");
-        for (Tally.Row row : guardrails.hits.rows(rows::note)) {
-            String[] example = (row.example() + " ").split(" ", 2);
+        for (Tally.Row<Hit> row : guardrails.hits.rows(rows::note)) {
             if (guardrails.find(row.who().subject()).isPresent()) {
                 rows.add(
                         row.who().subject(),
                         row.who().principal(),
                         row.who().clientId(),
-                        row.counts().get(0),
+                        row.count(Hit.REQUESTS),
                         Instant.ofEpochMilli(row.exampleAtMs()),
-                        example[0].isEmpty() ? null : example[0],
-                        example[1].strip());
+                        row.exampleTopic().isEmpty() ? null : row.exampleTopic(),
+                        row.example());
             }
         }
         return rows;
@@ -184,14 +183,18 @@ public final class GuardrailCommands implements CommandProvider {
                 "JOINS",
                 "COMMITS",
                 "CONNECTIONS");
-        for (Tally.Row row : guardrails.costs.rows(rows::note)) {
-            List<Object> cells =
-                    new ArrayList<>(List.of(row.who().principal(), row.who().clientId()));
-            Stream.of(Cost.REQUESTS, Cost.BYTES_IN, Cost.BYTES_OUT)
-                    .forEach(cost -> cells.add(row.perSecond().get(Tally.column(cost))));
-            Stream.of(Cost.REQUESTS, Cost.PRODUCERS, Cost.JOINS, Cost.COMMITS, Cost.CONNECTIONS)
-                    .forEach(cost -> cells.add(row.counts().get(Tally.column(cost))));
-            rows.add(cells.toArray());
+        for (Tally.Row<Cost> row : guardrails.costs.rows(rows::note)) {
+            rows.add(
+                    row.who().principal(),
+                    row.who().clientId(),
+                    row.perSecond(Cost.REQUESTS),
+                    row.perSecond(Cost.BYTES_IN),
+                    row.perSecond(Cost.BYTES_OUT),
+                    row.count(Cost.REQUESTS),
+                    row.count(Cost.PRODUCERS),
+                    row.count(Cost.JOINS),
+                    row.count(Cost.COMMITS),
+                    row.count(Cost.CONNECTIONS));
         }
         return rows;
     }

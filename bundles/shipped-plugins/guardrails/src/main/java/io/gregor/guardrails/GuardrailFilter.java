@@ -7,8 +7,8 @@ import io.gregor.api.RequestFilter;
 import io.gregor.api.cluster.Clients;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.guardrails.Guardrails.Cost;
-import io.gregor.shared.rules.Tally;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Tally;
+import io.gregor.rules.Words;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -65,8 +65,8 @@ public final class GuardrailFilter implements RequestFilter {
         }
         Verdict verdict = new Verdict(client, guardrails.costs.own().of("", client.principal(), client.family()));
         request.attach(verdict);
-        verdict.costs.add(Tally.column(Cost.REQUESTS), 1);
-        verdict.costs.add(Tally.column(Cost.BYTES_IN), request.sizeBytes());
+        verdict.costs.add(Cost.REQUESTS, 1);
+        verdict.costs.add(Cost.BYTES_IN, request.sizeBytes());
         AbstractRequest body = request.body(AbstractRequest.class);
         if (known == null && (body.apiKey() == ApiKeys.API_VERSIONS || System.nanoTime() - startedNs > LEARNING_NS)) {
             verdict.count(Check.CONNECTIONS);
@@ -94,30 +94,29 @@ public final class GuardrailFilter implements RequestFilter {
             response.replaceBody(body);
         } else if (response.apiKey() == ApiKeys.FETCH.id) {
             response.body(FetchResponse.class).data().responses().forEach(topic -> topic.partitions()
-                    .forEach(one -> verdict.costs.add(Tally.column(Cost.BYTES_OUT), FetchResponse.recordsSize(one))));
+                    .forEach(one -> verdict.costs.add(Cost.BYTES_OUT, FetchResponse.recordsSize(one))));
         } else if (response.apiKey() == ApiKeys.SHARE_FETCH.id) {
             response.body(ShareFetchResponse.class).data().responses().forEach(topic -> topic.partitions()
-                    .forEach(one ->
-                            verdict.costs.add(Tally.column(Cost.BYTES_OUT), ShareFetchResponse.recordsSize(one))));
+                    .forEach(one -> verdict.costs.add(Cost.BYTES_OUT, ShareFetchResponse.recordsSize(one))));
         }
     }
 
     /** What the rules make of one request. Handed from thread to thread with it. */
     private final class Verdict {
         private final Client client;
-        private final Tally.Counts costs;
+        private final Tally.Counts<Cost> costs;
         private long delayNs;
         private boolean isPenalized;
         private @Nullable TopicRequests partlyRefused;
 
-        Verdict(Client client, Tally.Counts costs) {
+        Verdict(Client client, Tally.Counts<Cost> costs) {
             this.client = client;
             this.costs = costs;
         }
 
         void count(@Nullable Check rate) {
             if (rate != null) {
-                costs.add(Tally.column(Cost.valueOf(rate.name())), 1);
+                costs.add(Cost.valueOf(rate.name()), 1);
                 judge(new Fact(rate, "", 0, "too many " + Words.of(rate)));
             }
         }

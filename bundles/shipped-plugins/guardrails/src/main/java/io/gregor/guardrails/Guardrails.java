@@ -4,10 +4,10 @@ import io.gregor.api.NodeSettings;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
-import io.gregor.shared.rules.ClusterTally;
-import io.gregor.shared.rules.RuleJson;
-import io.gregor.shared.rules.Tally;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.ClusterTally;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Tally;
+import io.gregor.rules.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import org.osgi.service.component.annotations.Reference;
 /** What the filter and the commands share: the rules in effect, and the counts. Shared: any thread. */
 @Component(service = Guardrails.class, immediate = true)
 public final class Guardrails implements AutoCloseable {
-    /** The columns of {@link #costs}. Each rate of {@link Check} has one. */
+    /** The columns of {@link #costs}. Each rate of {@link Check} has one. Add new ones at the end. */
     enum Cost {
         REQUESTS,
         BYTES_IN,
@@ -31,10 +31,15 @@ public final class Guardrails implements AutoCloseable {
         CONNECTIONS
     }
 
+    /** The columns of {@link #hits}. */
+    enum Hit {
+        REQUESTS
+    }
+
     private static final int MAX_RULES = 100;
 
-    final ClusterTally costs;
-    final ClusterTally hits;
+    final ClusterTally<Cost> costs;
+    final ClusterTally<Hit> hits;
     private final PluginMetrics.Counter hitRequests;
     private volatile List<Guardrail> rules = List.of();
 
@@ -49,8 +54,8 @@ public final class Guardrails implements AutoCloseable {
             return () -> rules = next;
         });
         hitRequests = metrics.counter("guardrail_hits", "rule", "mode");
-        costs = new ClusterTally("guardrails-costs", Cost.values().length, state, metadata);
-        hits = new ClusterTally("guardrails", 1, state, metadata);
+        costs = new ClusterTally<>("guardrails-costs", Cost.class, state, metadata);
+        hits = ClusterTally.withTopicInExample("guardrails", Hit.class, state, metadata);
     }
 
     /** An unchanged rule keeps what its clients have used of their rates. */
@@ -73,9 +78,9 @@ public final class Guardrails implements AutoCloseable {
     }
 
     void count(Guardrail rule, Client client, Fact fact) {
-        Tally.Counts counts = hits.own().of(rule.name, client.principal(), client.family());
-        counts.add(0, 1);
-        counts.example(fact.topic() + " " + fact.text());
+        Tally.Counts<Hit> counts = hits.own().of(rule.name, client.principal(), client.family());
+        counts.add(Hit.REQUESTS, 1);
+        counts.example(fact.topic(), fact.text());
         hitRequests.increment(rule.name, Words.of(rule.mode));
     }
 

@@ -1,6 +1,6 @@
 package io.gregor.guardrails;
 
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;

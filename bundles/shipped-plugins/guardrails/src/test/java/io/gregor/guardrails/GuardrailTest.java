@@ -3,7 +3,7 @@ package io.gregor.guardrails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.shared.rules.RuleJson;
+import io.gregor.rules.RuleJson;
 import io.gregor.testing.FakeCluster;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -95,6 +95,8 @@ class GuardrailTest {
             "check":"joins=5"                       | must be like joins=60/m
             "check":"joins=5/s","topic":"t"         | concerns no topic
             "check":"partitions=9..1"               | must be like
+            "check":"partitions=1..5m"              | must be like
+            "check":"retention=1w.."                | must be like
             "check":"name=("                        | missing closing
             "check":"min-version=3"                 | needs --software
             "check":"acks"                          | must be one of
@@ -105,6 +107,20 @@ class GuardrailTest {
         assertThatThrownBy(() -> rule(fields))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1h..30d,3599999,true",
+        "1h..30d,3600000,false",
+        "..30d,2592000001,true",
+        "..2592000000,2592000000,false",
+        "500ms..,499,true"
+    })
+    void retentionTakesUnitsOrMilliseconds(String range, long retentionMs, boolean hits) {
+        assertThat(rule("\"check\":\"retention=" + range + "\"")
+                        .hits(client("app", false, false), new Fact(Check.RETENTION, "orders", retentionMs, "")))
+                .isEqualTo(hits);
     }
 
     @Test
