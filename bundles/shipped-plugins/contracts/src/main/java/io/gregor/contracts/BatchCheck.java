@@ -7,8 +7,8 @@ import io.gregor.contracts.format.Budget;
 import io.gregor.contracts.format.CompiledSchema;
 import io.gregor.contracts.format.Violation;
 import io.gregor.contracts.registry.SchemaId;
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.Tally;
+import io.gregor.rules.Names;
+import io.gregor.rules.Tally;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -135,7 +135,7 @@ final class BatchCheck {
 
     private void count() {
         String topic = records.partition().topic();
-        Tally.Counts client =
+        Tally.Counts<Verdict> client =
                 contracts.tally().own().of(topic, principal, records.context().clientId());
         contracts.count(client, topic, Verdict.PASSED, passed);
         contracts.count(client, topic, Verdict.VIOLATING, bad.size());

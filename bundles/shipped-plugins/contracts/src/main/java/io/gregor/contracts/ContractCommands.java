@@ -10,9 +10,9 @@ import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.contracts.Contracts.Verdict;
-import io.gregor.shared.rules.Tally;
-import io.gregor.shared.rules.TopicArgument;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Tally;
+import io.gregor.rules.TopicArgument;
+import io.gregor.rules.Words;
 import io.gregor.shared.shell.JsonNames;
 import java.time.Instant;
 import java.util.HashMap;
@@ -168,10 +168,10 @@ public final class ContractCommands implements CommandProvider {
     @JsonNames("topic mode key value rules passed violating unchecked")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("TOPIC", "MODE", "KEY", "VALUE", "RULES", "PASSED", "VIOLATING", "UNCHECKED");
-        Map<String, List<Tally.Row>> counts = contracts.tally().rows(rows::note).stream()
+        Map<String, List<Tally.Row<Verdict>>> counts = contracts.tally().rows(rows::note).stream()
                 .collect(Collectors.groupingBy(row -> row.who().subject()));
         for (String topic : new TreeSet<>(metadata.topicNames())) {
-            List<Tally.Row> own = counts.getOrDefault(topic, List.of());
+            List<Tally.Row<Verdict>> own = counts.getOrDefault(topic, List.of());
             visible(call, topic)
                     .ifPresent(settings -> rows.add(
                             topic,
@@ -276,7 +276,7 @@ public final class ContractCommands implements CommandProvider {
         return offsets;
     }
 
-    private Rows clients(Predicate<Tally.Row> isShown) {
+    private Rows clients(Predicate<Tally.Row<Verdict>> isShown) {
         Rows rows = new Rows("TOPIC", "PRINCIPAL", "CLIENT-ID", "PASSED", "VIOLATING", "LAST=lastAtMs", "EXAMPLE");
         contracts.tally().rows(rows::note).stream()
                 .filter(isShown)
@@ -291,10 +291,8 @@ public final class ContractCommands implements CommandProvider {
         return rows;
     }
 
-    private static long sum(List<Tally.Row> rows, Verdict verdict) {
-        return rows.stream()
-                .mapToLong(row -> row.counts().get(Tally.column(verdict)))
-                .sum();
+    private static long sum(List<Tally.Row<Verdict>> rows, Verdict verdict) {
+        return rows.stream().mapToLong(row -> row.count(verdict)).sum();
     }
 
     private static @Nullable String schema(String part, AbstractConfig settings) {

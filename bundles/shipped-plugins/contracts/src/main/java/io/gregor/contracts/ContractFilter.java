@@ -10,8 +10,8 @@ import io.gregor.api.records.WrittenRecords;
 import io.gregor.contracts.Contracts.Verdict;
 import io.gregor.contracts.format.Budget;
 import io.gregor.contracts.format.Violation;
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.Tally;
+import io.gregor.rules.Names;
+import io.gregor.rules.Tally;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +85,7 @@ public final class ContractFilter implements RecordFilter, TopicSettings, Record
 
     private void countUnchecked(WrittenRecords records, int count) {
         String topic = records.partition().topic();
-        Tally.Counts client = contracts
+        Tally.Counts<Verdict> client = contracts
                 .tally()
                 .own()
                 .of(topic, Names.principal(records.context()), records.context().clientId());

@@ -1,7 +1,7 @@
 package io.gregor.contracts;
 
 import io.gregor.contracts.format.Format;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;

@@ -2,8 +2,8 @@ package io.gregor.contracts;
 
 import io.gregor.api.shell.CommandCall;
 import io.gregor.contracts.format.Format;
-import io.gregor.shared.rules.TextFile;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.TextFile;
+import io.gregor.rules.Words;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

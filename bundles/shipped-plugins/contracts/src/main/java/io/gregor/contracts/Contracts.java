@@ -12,10 +12,9 @@ import io.gregor.contracts.registry.RegistryClient;
 import io.gregor.contracts.registry.RegistryConfig;
 import io.gregor.contracts.registry.SchemaCache;
 import io.gregor.contracts.registry.SchemaId;
-import io.gregor.shared.rules.ClusterTally;
-import io.gregor.shared.rules.Tally;
-import io.gregor.shared.rules.Words;
-import java.util.List;
+import io.gregor.rules.ClusterTally;
+import io.gregor.rules.Tally;
+import io.gregor.rules.Words;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -41,7 +40,6 @@ public final class Contracts implements AutoCloseable {
         UNCHECKED
     }
 
-    private static final List<String> VERDICTS = Words.all(Verdict.class);
     private static final int THREADS = 2;
     private static final int KEPT_CONTRACTS = 100;
 
@@ -65,7 +63,7 @@ public final class Contracts implements AutoCloseable {
             .asMap();
     private final AtomicReference<Registry> registry = new AtomicReference<>();
     private final PluginMetrics.Counter records;
-    private final ClusterTally tally;
+    private final ClusterTally<Verdict> tally;
 
     private record Registry(String url, RegistryClient client, SchemaCache schemas) {}
 
@@ -81,7 +79,7 @@ public final class Contracts implements AutoCloseable {
             return () -> use(config);
         });
         records = metrics.counter("contract_records", "topic", "verdict");
-        tally = new ClusterTally(ContractKeys.FILTER, VERDICTS.size(), state, metadata);
+        tally = new ClusterTally<>(ContractKeys.FILTER, Verdict.class, state, metadata);
         // Loading the libraries takes seconds, which the first check of a setting or a record should not wait for.
         var unused =
                 compiled(new AbstractConfig(ContractKeys.DEFINITION, Map.of(ContractKeys.RULES, "value.a > 0"), false));
@@ -117,14 +115,14 @@ public final class Contracts implements AutoCloseable {
         return requireNonNull(registry.get()).schemas().find(id);
     }
 
-    ClusterTally tally() {
+    ClusterTally<Verdict> tally() {
         return tally;
     }
 
-    void count(Tally.Counts client, String topic, Verdict verdict, int amount) {
+    void count(Tally.Counts<Verdict> client, String topic, Verdict verdict, int amount) {
         if (amount > 0) {
-            client.add(Tally.column(verdict), amount);
-            records.add(amount, topic, VERDICTS.get(Tally.column(verdict)));
+            client.add(verdict, amount);
+            records.add(amount, topic, Words.of(verdict));
         }
     }
 

@@ -10,7 +10,7 @@ import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FiltersRecords;
 import io.gregor.api.records.RecordFilter;
-import io.gregor.shared.rules.Names;
+import io.gregor.rules.Names;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;

@@ -5,7 +5,7 @@ import io.gregor.api.cluster.Topics;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.WrittenRecords;
 import io.gregor.contracts.format.Violation;
-import io.gregor.shared.rules.Names;
+import io.gregor.rules.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

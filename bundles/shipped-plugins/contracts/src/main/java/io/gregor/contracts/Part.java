@@ -9,7 +9,7 @@ import io.gregor.contracts.format.Format;
 import io.gregor.contracts.format.Violation;
 import io.gregor.contracts.format.Wanted;
 import io.gregor.contracts.registry.SchemaId;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -23,7 +23,7 @@ import dev.cel.runtime.CelVariableResolver;
 import io.gregor.contracts.format.Budget;
 import io.gregor.contracts.format.Violation;
 import io.gregor.contracts.format.Wanted;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package io.gregor.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.shared.rules.Tally;
 import io.gregor.testing.FakeCluster;
 import io.gregor.testing.FakeFetchedRecords;
 import io.gregor.testing.FakeNodeSettings;
@@ -118,7 +117,9 @@ class ContractFilterTest {
         settings.put(ContractKeys.of("value", "subject"), "orders-value");
         assertThat(check(batch("\0\0\0\0\1{}")).hasPassed()).isTrue();
 
-        assertThat(contracts.tally().own().rows()).singleElement().returns(List.of(1L, 1L, 1L), Tally.Row::counts);
+        assertThat(contracts.tally().own().rows())
+                .singleElement()
+                .returns(List.of(1L, 1L, 1L), row -> List.copyOf(row.counts().values()));
         assertThat(metrics.metric("contract_records", "topic=orders", "verdict=violating"))
                 .isEqualTo(1);
     }

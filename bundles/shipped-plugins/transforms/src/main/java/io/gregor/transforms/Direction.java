@@ -1,7 +1,7 @@
 package io.gregor.transforms;
 
-import io.gregor.shared.rules.RuleJson;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gregor.transforms;
 
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.RuleJson;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Names;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Words;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -9,11 +9,11 @@ import io.gregor.api.shell.Panel;
 import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
-import io.gregor.shared.rules.RuleJson;
-import io.gregor.shared.rules.Tally;
-import io.gregor.shared.rules.TextFile;
-import io.gregor.shared.rules.TopicArgument;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Tally;
+import io.gregor.rules.TextFile;
+import io.gregor.rules.TopicArgument;
+import io.gregor.rules.Words;
 import io.gregor.shared.shell.JsonNames;
 import java.io.IOException;
 import java.io.StringReader;
@@ -164,7 +164,7 @@ public final class TransformCommands implements CommandProvider {
     @JsonNames("topic rule on mode for hits action")
     public Rows list(CommandCall call) {
         Rows rows = new Rows("TOPIC", "RULE", "ON", "MODE", "FOR", "HITS", "ACTION");
-        Map<String, Long> hits = transforms.tally.sums(Transforms.HITS, rows::note);
+        Map<String, Long> hits = transforms.tally.sums(Transforms.Column.HITS, rows::note);
         visible(call)
                 .forEach((subject, rule) -> rows.add(
                         rule.topic(),
@@ -188,7 +188,7 @@ public final class TransformCommands implements CommandProvider {
     public Rows hits(CommandCall call) {
         Rows rows = new Rows("TOPIC", "RULE", "PRINCIPAL", "CLIENT-ID", "HITS", "UNREADABLE", "EXAMPLE");
         Map<String, Stored> rules = visible(call);
-        for (Tally.Row row : transforms.tally.rows(rows::note)) {
+        for (Tally.Row<Transforms.Column> row : transforms.tally.rows(rows::note)) {
             Stored rule = rules.get(row.who().subject());
             if (rule != null) {
                 rows.add(
@@ -196,8 +196,8 @@ public final class TransformCommands implements CommandProvider {
                         rule.name(),
                         row.who().principal(),
                         row.who().clientId(),
-                        row.counts().get(Transforms.HITS),
-                        row.counts().get(Transforms.UNREADABLE),
+                        row.count(Transforms.Column.HITS),
+                        row.count(Transforms.Column.UNREADABLE),
                         row.example());
             }
         }

@@ -5,9 +5,9 @@ import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FilteredRecords;
-import io.gregor.shared.rules.ClusterTally;
-import io.gregor.shared.rules.Names;
-import io.gregor.shared.rules.Tally;
+import io.gregor.rules.ClusterTally;
+import io.gregor.rules.Names;
+import io.gregor.rules.Tally;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +26,17 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = Transforms.class, immediate = true)
 public final class Transforms implements AutoCloseable {
     /** The columns of the tally. */
-    static final int HITS = 0;
-
-    static final int UNREADABLE = 1;
+    enum Column {
+        HITS,
+        UNREADABLE
+    }
 
     /** A node's budget for a call is wide, since one client's large batches must not disable the filters for all. */
     static final long LIMIT_MS = 25_000;
 
     static final long LIMIT_BYTES = 1L << 36;
 
-    final ClusterTally tally;
+    final ClusterTally<Column> tally;
     private final PluginMetrics.Counter counter;
 
     /** The node passes one object for as long as a topic's settings stay the same. */
@@ -45,7 +46,7 @@ public final class Transforms implements AutoCloseable {
     public Transforms(
             @Reference PluginMetrics metrics, @Reference ClusterState state, @Reference ClusterMetadata metadata) {
         counter = metrics.counter("transform_records", "topic", "rule", "result");
-        tally = new ClusterTally("transforms", 2, state, metadata);
+        tally = new ClusterTally<>("transforms", Column.class, state, metadata);
     }
 
     /** The tally's subject. A topic's name has no slash. */
@@ -78,10 +79,10 @@ public final class Transforms implements AutoCloseable {
                 .toList();
         String topic = batch.partition().topic();
         for (Transform rule : rules) {
-            Tally.Counts client = tally.own()
+            Tally.Counts<Column> client = tally.own()
                     .of(subject(topic, rule.name()), principal, batch.context().clientId());
             client.example("partition=" + batch.partition().partition() + " in a batch that is too large or damaged");
-            client.add(UNREADABLE, count);
+            client.add(Column.UNREADABLE, count);
             counter.add(count, topic, rule.name(), "unreadable");
         }
         return rules.stream().allMatch(rule -> rule.mode() == Transform.Mode.OBSERVE);
@@ -102,7 +103,8 @@ public final class Transforms implements AutoCloseable {
         private final FilteredRecords records;
         private final Consumer<FilteredRecord> remove;
         private final BiConsumer<FilteredRecord, String> unreadable;
-        private final int[] counts = new int[2];
+        private int hits;
+        private int unread;
         private @Nullable FilteredRecord example;
 
         Run(
@@ -121,7 +123,11 @@ public final class Transforms implements AutoCloseable {
             if (Action.NONE.equals(effect)) {
                 return true;
             }
-            counts[effect == null ? UNREADABLE : HITS]++;
+            if (effect == null) {
+                unread++;
+            } else {
+                hits++;
+            }
             example = record;
             if (rule.mode() == Transform.Mode.OBSERVE) {
                 return true;
@@ -147,7 +153,7 @@ public final class Transforms implements AutoCloseable {
         void count(Direction direction, String principal) {
             if (example != null) {
                 String topic = records.partition().topic();
-                Tally.Counts client = tally.own()
+                Tally.Counts<Column> client = tally.own()
                         .of(
                                 subject(topic, rule.name()),
                                 principal,
@@ -156,10 +162,10 @@ public final class Transforms implements AutoCloseable {
                         + (direction == Direction.READ
                                 ? " offset=" + example.offset()
                                 : " timestamp=" + example.timestamp()));
-                client.add(HITS, counts[HITS]);
-                client.add(UNREADABLE, counts[UNREADABLE]);
-                counter.add(counts[HITS], topic, rule.name(), "hit");
-                counter.add(counts[UNREADABLE], topic, rule.name(), "unreadable");
+                client.add(Column.HITS, hits);
+                client.add(Column.UNREADABLE, unread);
+                counter.add(hits, topic, rule.name(), "hit");
+                counter.add(unread, topic, rule.name(), "unreadable");
             }
         }
     }

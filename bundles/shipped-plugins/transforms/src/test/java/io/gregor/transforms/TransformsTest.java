@@ -69,7 +69,7 @@ class TransformsTest {
         set("names", "--mask=owner");
         set("own", "--hide=value.owner!={user}", "--mode=observe");
         assertThat(read("bob", stored)).hasSize(3);
-        assertThat(transforms.tally.sums(Transforms.HITS, note -> {})).containsEntry("t/own", 2L);
+        assertThat(transforms.tally.sums(Transforms.Column.HITS, note -> {})).containsEntry("t/own", 2L);
 
         set("own", "--mode=apply");
 

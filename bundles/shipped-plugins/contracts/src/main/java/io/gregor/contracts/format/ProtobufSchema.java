@@ -24,7 +24,7 @@ import com.squareup.wire.schema.ProtoFile;
 import com.squareup.wire.schema.Schema;
 import com.squareup.wire.schema.internal.SchemaEncoder;
 import com.squareup.wire.schema.internal.parser.ProtoParser;
-import io.gregor.shared.rules.Words;
+import io.gregor.rules.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
