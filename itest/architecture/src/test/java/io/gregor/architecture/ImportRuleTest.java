@@ -24,13 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A bundle imports engine, api, internal-api, its copy of shared, libraries and itself; never another bundle of ours. */
+/** A bundle imports engine, api, internal-api, its copies of shared and rules, libraries and itself; never another bundle of ours. */
 class ImportRuleTest {
     private static final String API = "io.gregor.api..";
     private static final String INTERNAL_API = "io.gregor.internal..";
     private static final String RESIDENT = "io.gregor.internal.resident.";
     private static final String ENGINE = "io.gregor.engine..";
     private static final String SHARED = "io.gregor.shared..";
+    private static final String RULES = "io.gregor.rules..";
 
     /** Who imports a resident package besides, or instead of, the bundle of its name. */
     private static final Map<String, List<String>> FURTHER_OWNERS = Map.of(
@@ -75,7 +76,7 @@ class ImportRuleTest {
                 .resideInAPackage(own)
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.gregor..")
-                        .and(resideOutsideOfPackages(own, API, INTERNAL_API, ENGINE, SHARED)))
+                        .and(resideOutsideOfPackages(own, API, INTERNAL_API, ENGINE, SHARED, RULES)))
                 .check(product);
     }
 
@@ -114,7 +115,7 @@ class ImportRuleTest {
     void shippedPluginsImportOnlyThePublicApi(String bundle) throws IOException {
         noClasses()
                 .that()
-                .resideInAnyPackage(packageOf(bundle) + "..", "io.gregor.shared.rules")
+                .resideInAnyPackage(packageOf(bundle) + "..", RULES)
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(INTERNAL_API, ENGINE))
                 .check(product);
@@ -123,6 +124,18 @@ class ImportRuleTest {
                     .contains("io.gregor.api")
                     .doesNotContainPattern("io\\.gregor\\.(?!api)");
         }
+    }
+
+    /** Plugin authors embed the library, and have nothing else of ours. */
+    @Test
+    void rulesKnowOnlyThePublicApi() {
+        assertThat(product.that(resideInAPackage(RULES))).isNotEmpty();
+        noClasses()
+                .that()
+                .resideInAPackage(RULES)
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.gregor..").and(resideOutsideOfPackages(API, RULES)))
+                .check(product);
     }
 
     @Test
@@ -154,7 +167,7 @@ class ImportRuleTest {
                 .that()
                 .resideInAnyPackage(API, INTERNAL_API)
                 .should()
-                .dependOnClassesThat(resideInAPackage(SHARED))
+                .dependOnClassesThat(resideInAnyPackage(SHARED, RULES))
                 .check(product);
     }
 

@@ -23,7 +23,8 @@ final class Project {
     private static final Set<String> NOT_OF_THIS_BUILD = Set.of("run", "itest/src/test/resources/released");
 
     private static final Pattern BINARY = Pattern.compile(".*\\.(jar|zip|gz|xz|png|p12|jks|der|bin)");
-    private static final Pattern PRODUCT = Pattern.compile("(bundles|launcher)/(.*/)?src/main/java/.*\\.java");
+    private static final Pattern PRODUCT =
+            Pattern.compile("(bundles|launcher|sdk/rules)/(.*/)?src/main/java/.*\\.java");
     private static final List<String> FILES = filesIn(ROOT).toList();
 
     private Project() {}
