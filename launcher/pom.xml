@@ -58,6 +58,12 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>rules</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
 
     <!-- bundles/: src/main/assembly/gregor.xml says at which start level -->
     <dependency>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>node</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

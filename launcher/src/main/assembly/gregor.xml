@@ -125,6 +125,7 @@
       <includes>
         <include>io.gregor:tools</include>
         <include>io.gregor:shared</include>
+        <include>io.gregor:rules</include>
       </includes>
     </dependencySet>
     <!-- Only on the class path of gregor shell on a terminal. -->

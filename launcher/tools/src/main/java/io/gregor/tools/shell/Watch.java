@@ -1,10 +1,10 @@
 package io.gregor.tools.shell;
 
+import io.gregor.rules.Durations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 record Watch(List<String> words, boolean isLine, long intervalMs) {
     private static final long DEFAULT_MS = 2_000;
     private static final long SHORTEST_MS = 100;
-    private static final Pattern INTERVAL = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)(ms|s|m|)");
-    private static final Map<String, Integer> UNIT_MS = Map.of("ms", 1, "s", 1_000, "", 1_000, "m", 60_000);
+
+    /** Another word after the option is an argument, such as a group named {@code 7d} or {@code 20240101}. */
+    private static final Pattern INTERVAL = Pattern.compile("\\d{1,6}(\\.\\d{1,3})?(ms|s|m|)");
 
     /** The commands that change nothing. The node refuses the option for its others. */
     private static final Pattern WATCHABLE = Pattern.compile("(?i)[\\w-]+:(list|show|lag|read)");
@@ -57,10 +58,7 @@ record Watch(List<String> words, boolean isLine, long intervalMs) {
     }
 
     private static long intervalMs(String typed) {
-        Matcher parts = INTERVAL.matcher(typed);
-        long ms = parts.matches()
-                ? Math.round(Double.parseDouble(parts.group(1)) * UNIT_MS.getOrDefault(parts.group(2), 0))
-                : 0;
+        long ms = Durations.parse(typed, "s").map(Duration::toMillis).orElse(0L);
         if (ms < SHORTEST_MS) {
             throw new IllegalArgumentException(
                     "watch=" + typed + " must be a time of " + SHORTEST_MS + "ms or more, such as 500ms, 10s or 1m");

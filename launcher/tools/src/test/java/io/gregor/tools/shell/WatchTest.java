@@ -17,6 +17,7 @@ class WatchTest {
         "--watch 5 a,5000",
         "a --watch=0.5,500",
         "--watch 250ms a,250",
+        "a --watch=1h,3600000",
         "a --watch 1m,60000"
     })
     void takesTheOptionOutOfWordsAndOfALine(String arguments, long intervalMs) {

@@ -2,12 +2,11 @@ package io.gregor.shell.internal;
 
 import io.gregor.internal.plugin.Plugins.Terms;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.rules.Durations;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Parses the options of {@code plugin:try} and of rollouts. Immutable. */
 public final class TrialTerms {
@@ -28,7 +27,6 @@ public final class TrialTerms {
     private static final String ERRORS_DEFAULT = "1%";
     private static final String LATENCY_DEFAULT = "2x";
     private static final Duration ROLLOUT_DEFAULT = Duration.ofSeconds(30);
-    private static final Pattern LENGTH = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
     private TrialTerms() {}
 
@@ -91,24 +89,9 @@ public final class TrialTerms {
     }
 
     private static Duration length(String typed) {
-        Matcher parts = LENGTH.matcher(typed);
-        if (parts.matches()) {
-            Duration length = unit(parts.group(2)).multipliedBy(Long.parseLong(parts.group(1)));
-            if (!length.isZero()) {
-                return length;
-            }
-        }
-        throw new IllegalArgumentException(
-                FOR + "=" + typed + " must be a length of time above 0, such as 90s, 10m or 2h");
-    }
-
-    private static Duration unit(String unit) {
-        return switch (unit) {
-            case "ms" -> Duration.ofMillis(1);
-            case "s" -> Duration.ofSeconds(1);
-            case "m" -> Duration.ofMinutes(1);
-            case "h" -> Duration.ofHours(1);
-            default -> Duration.ofDays(1);
-        };
+        return Durations.parse(typed)
+                .filter(length -> !length.isZero())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        FOR + "=" + typed + " must be a length of time above 0, such as 90s, 10m or 2h"));
     }
 }
