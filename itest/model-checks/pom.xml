@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>testing</artifactId>
     </dependency>
     <dependency>

@@ -29,6 +29,10 @@
       <artifactId>shared</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>rules</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

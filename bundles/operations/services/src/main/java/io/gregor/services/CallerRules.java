@@ -9,10 +9,10 @@ import io.gregor.api.records.WrittenRecords;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.quota.ClientQuotas;
+import io.gregor.rules.Names;
 import io.gregor.services.internal.Guards;
 import io.gregor.shared.services.PropertyValues;
 import io.gregor.shared.topics.PluginTopicConfigs;
-import io.gregor.shared.topics.TopicPatterns;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -163,7 +163,7 @@ final class CallerRules implements Clients, Guards {
     }
 
     private static boolean names(ServiceReference<?> filter, String topic) {
-        return new TopicPatterns(texts(filter, "topic")).has(topic);
+        return Names.ofFilteredTopics(texts(filter, "topic")).has(topic);
     }
 
     private static List<String> texts(ServiceReference<?> service, String property) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.gregor.api.TopicNames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.PendingResponse;
-import io.gregor.shared.topics.TopicPatterns;
+import io.gregor.rules.Names;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Decides how much of a request is refused when its filter fails closed. A filter that declares no topics closes all of
  * it. Immutable.
  */
-record ClosedTopics(TopicPatterns topics, DispatchedRequest request, TopicNames names) {
+record ClosedTopics(Names topics, DispatchedRequest request, TopicNames names) {
 
     /** Returns true if the request carries records, whose handler now refuses the partitions of these topics. */
     boolean leaveToHandler(String reason) {

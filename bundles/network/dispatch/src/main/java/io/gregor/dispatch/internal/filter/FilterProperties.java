@@ -3,8 +3,8 @@ package io.gregor.dispatch.internal.filter;
 import io.gregor.api.FiltersApis;
 import io.gregor.dispatch.internal.request.NewApiKeys;
 import io.gregor.internal.node.Role;
+import io.gregor.rules.Names;
 import io.gregor.shared.services.PropertyValues;
-import io.gregor.shared.topics.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,12 +85,12 @@ final class FilterProperties {
         return name;
     }
 
-    private TopicPatterns topics() {
+    private Names topics() {
         List<String> patterns = texts(TOPICS);
         patterns.stream()
-                .filter(pattern -> !TopicPatterns.isValid(pattern))
+                .filter(pattern -> !Names.isTopicPattern(pattern))
                 .forEach(pattern -> wrong(TOPICS, pattern, "a topic's name, or a prefix that ends in *"));
-        return new TopicPatterns(patterns);
+        return Names.ofFilteredTopics(patterns);
     }
 
     private FilterBudget budget() {

@@ -2,7 +2,7 @@ package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.FiltersApis;
 import io.gregor.internal.cluster.Peers;
-import io.gregor.shared.topics.TopicPatterns;
+import io.gregor.rules.Names;
 import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
@@ -25,7 +25,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 record FilterSettings(
         FilterKind kind,
         String name,
-        TopicPatterns topics,
+        Names topics,
         boolean isBrief,
         List<Short> keys,
         List<String> listeners,
