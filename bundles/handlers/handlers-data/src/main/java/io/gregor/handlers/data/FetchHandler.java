@@ -4,6 +4,7 @@ import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.handlers.data.internal.ByteQuotas;
+import io.gregor.handlers.data.internal.EmptyBatches;
 import io.gregor.handlers.data.internal.FetchResponseBuilder;
 import io.gregor.handlers.data.internal.FilteredFetch;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
@@ -178,7 +179,14 @@ public final class FetchHandler implements InlineHandler {
             FilteredFetch filtered = new FilteredFetch(request, reader(fetch, request.context()), metadata, requested);
             filtered.beforeRead(builder);
             limitBytes = Math.min(limitBytes, filtered.maxBytes());
-            done = read -> filtered.filter(read, respond);
+            done = read -> filtered.filter(read, sent -> {
+                if (EmptyBatches.skipOffsetZero(request, requested, sent)) {
+                    request.later(() -> Optional.ofNullable(read(request, fetch, builder, requested))
+                            .ifPresent(request::onForceComplete));
+                } else {
+                    respond.accept(sent);
+                }
+            });
         }
         if (requested.isEmpty()) {
             done.accept(List.of());

@@ -1,6 +1,7 @@
 package io.gregor.handlers.data.internal;
 
 import io.gregor.api.Request;
+import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.shared.fetch.OffsetBridge;
 import java.util.Iterator;
 import java.util.List;
@@ -11,13 +12,15 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Leads a consumer over stored batches without records, which dead letters and compaction leave. kafkajs spins on a
  * response that has only such batches, and kafka-python 2.0.2 throws. Neither tells its software. Immutable.
  */
-final class EmptyBatches {
+public final class EmptyBatches {
     /** Each costs reads of the file, perhaps on a network thread. The next fetch bridges further ones. */
     private static final int MAX_BRIDGED = 256;
 
@@ -44,6 +47,42 @@ final class EmptyBatches {
         } catch (KafkaException foundWhenItIsSent) {
             return null;
         }
+    }
+
+    /**
+     * kafka-python 2.0.2 ignores a bridge that ends at offset 0, which is all that it gets if the first segment ends there.
+     * This moves such partitions to offset 1, and returns whether the fetch must therefore be read again.
+     */
+    public static boolean skipOffsetZero(
+            Request request, List<PartitionFetch> requested, List<FetchPartitionData> sent) {
+        if (OffsetBridge.skipsControlBatches(request.apiKey(), request.apiVersion())) {
+            return false;
+        }
+        boolean hasSkipped = false;
+        for (int i = 0; i < sent.size(); i++) {
+            FetchRequest.PartitionData wanted = requested.get(i).request();
+            Records records = sent.get(i).records;
+            if (wanted.fetchOffset == 0
+                    && sent.get(i).highWatermark > 1
+                    && records.sizeInBytes() > 0
+                    && !advances(records)) {
+                var next = new FetchRequest.PartitionData(
+                        wanted.topicId, 1, wanted.logStartOffset, wanted.maxBytes, wanted.currentLeaderEpoch);
+                requested.set(i, new PartitionFetch(requested.get(i).partition(), next));
+                hasSkipped = true;
+            }
+        }
+        return hasSkipped;
+    }
+
+    /** Whether these records move a consumer on. A bridge that ends at offset 0 may not. */
+    static boolean advances(Records records) {
+        if (!(records instanceof MemoryRecords)) {
+            return records.sizeInBytes() > 0;
+        }
+        return records.lastBatch()
+                .filter(last -> last.lastOffset() > 0 || !Objects.equals(last.countOrNull(), 0))
+                .isPresent();
     }
 
     private static @Nullable RecordBatch lastIfAllEmpty(Records records) {

@@ -125,7 +125,7 @@ public final class FilteredFetch {
     private void finish(List<FetchPartitionData> read, boolean maySpin, Consumer<List<FetchPartitionData>> done) {
         List<FetchPartitionData> bridged = EmptyBatches.mayStop(request) ? bridged(read) : null;
         List<FetchPartitionData> results = bridged == null ? read : bridged;
-        if ((maySpin || bridged != null) && results.stream().noneMatch(one -> advances(one.records))) {
+        if ((maySpin || bridged != null) && results.stream().noneMatch(one -> EmptyBatches.advances(one.records))) {
             RecordFiltering.afterBackoff(request, () -> done.accept(results));
         } else {
             done.accept(results);
@@ -144,16 +144,6 @@ public final class FilteredFetch {
             }
         }
         return results;
-    }
-
-    /** kafka-python 2.0.2 ignores the end of an empty batch if that is offset 0. */
-    private static boolean advances(Records records) {
-        if (!(records instanceof MemoryRecords)) {
-            return records.sizeInBytes() > 0;
-        }
-        return records.lastBatch()
-                .filter(last -> last.lastOffset() > 0 || !Objects.equals(last.countOrNull(), 0))
-                .isPresent();
     }
 
     private boolean coversAny(RecordFilters filters) {
