@@ -31,6 +31,11 @@ public final class ReadFilter implements RecordFilter, TopicSettings {
     }
 
     @Override
+    public boolean passesUnread(FetchedRecords batch, int count) {
+        return transforms.passesUnread(Direction.READ, batch, count);
+    }
+
+    @Override
     public ConfigDef topicSettings() {
         return Direction.READ.definition();
     }

@@ -71,10 +71,10 @@ public final class Transforms implements AutoCloseable {
         }
     }
 
-    /** Whether a producer's batch may be stored unread, because its rules only observe. They count it as unreadable. */
-    boolean passesUnread(FilteredRecords batch, int count) {
+    /** Whether a batch may pass unread, because its rules only observe. They count it as unreadable. */
+    boolean passesUnread(Direction direction, FilteredRecords batch, int count) {
         String principal = Names.principal(batch.context());
-        List<Transform> rules = rules(Direction.WRITE, batch).stream()
+        List<Transform> rules = rules(direction, batch).stream()
                 .filter(rule -> rule.appliesTo(principal))
                 .toList();
         String topic = batch.partition().topic();

@@ -44,7 +44,7 @@ public final class WriteFilter implements RecordFilter, TopicSettings {
 
     @Override
     public boolean passesUnread(WrittenRecords batch, int count) {
-        return transforms.passesUnread(batch, count);
+        return transforms.passesUnread(Direction.WRITE, batch, count);
     }
 
     @Override

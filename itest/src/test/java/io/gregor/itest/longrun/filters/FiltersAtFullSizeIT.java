@@ -129,6 +129,25 @@ class FiltersAtFullSizeIT {
     }
 
     @Test
+    void everyLibraryPassesAFirstSegmentWhoseOnlyRecordIsGone() throws IOException {
+        for (String topic : List.of("diverted", "hidden")) {
+            create(topic, 1, Map.of("segment.ms", String.valueOf(HOUR_MS)));
+            operator.run(
+                    topic.equals("hidden")
+                            ? "transform:set hidden old --hide key=old"
+                            : "contract:set diverted --rule 'value > 0' --mode dead-letter");
+            client(Library.JAVA).write(topic, 0, List.of(START_MS + " old -1"));
+            client(Library.JAVA).write(topic, 0, List.of((START_MS + 2 * HOUR_MS) + " new 1"));
+
+            for (Library library : Library.values()) {
+                assertThat(client(library).read(topic, 1))
+                        .as("%s by %s", topic, library)
+                        .containsExactly("0 1 1");
+            }
+        }
+    }
+
+    @Test
     void idempotentKafkajsLosesNothingAfterARefusal() throws IOException {
         create("sales", 2, Map.of());
         operator.run("contract:set sales --rule 'value > 0' --mode reject");

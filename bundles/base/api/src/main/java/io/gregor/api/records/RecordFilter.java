@@ -42,4 +42,16 @@ public interface RecordFilter {
      * @param records at least one record, valid during the call
      */
     default void filterRead(FetchedRecords records) {}
+
+    /**
+     * Decides on a stored batch that is damaged, or has a record above 64 MiB. The node calls this instead of {@link
+     * #filterRead}. A filter that only observes the topic should pass the batch, and count it.
+     *
+     * @param batch the partition, client and settings, without any record; valid during the call
+     * @param count the number of records that the batch claims to have, 0 or more
+     * @return true to leave the batch to the other filters and the consumer; false to refuse it
+     */
+    default boolean passesUnread(FetchedRecords batch, int count) {
+        return false;
+    }
 }

@@ -1,6 +1,8 @@
 package io.gregor.dispatch.internal.filter;
 
+import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.RecordFilter;
+import io.gregor.api.records.WrittenRecords;
 import io.gregor.dispatch.internal.filter.FilterCall.Outcome;
 import io.gregor.dispatch.internal.records.DecodedBatches;
 import io.gregor.dispatch.internal.records.FetchedBatches;
@@ -10,8 +12,10 @@ import io.gregor.internal.dispatch.RecordFilters.Batches;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
@@ -50,15 +54,18 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
     /** Whether the records take more than a thread may decode without a {@link LargeBatchTurns turn}. */
     private boolean isLarge;
 
-    /** Why a producer's batch cannot be decoded. */
+    /** Why the batch cannot be decoded. */
     private @Nullable ApiException unreadable;
 
-    /** Ends an attempt to decode without a turn. */
-    private static final class NeedsTurn extends RuntimeException {
+    /** Ends an attempt to decode. */
+    private static final class Undecoded extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        NeedsTurn() {
+        private final ApiException fault;
+
+        Undecoded(ApiException fault) {
             super(null, null, false, false);
+            this.fault = fault;
         }
     }
 
@@ -101,14 +108,19 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
         }
     }
 
+    /** Kafka's reader has one error for a record that is too large and for a damaged one, so both get a second attempt. */
     private Progress run() {
         try {
             return isLarge && !isLost ? runInTurn() : runFilters();
-        } catch (NeedsTurn large) {
-            isLarge = true;
-            request.response().onCompleted(() -> turns().leave(this));
+        } catch (Undecoded failed) {
+            if (isLarge) {
+                unreadable = failed.fault;
+            } else {
+                isLarge = true;
+                request.response().onCompleted(() -> turns().leave(this));
+            }
             restart();
-            return execution.isLent() ? Progress.NEEDS_HANDLER_THREAD : runInTurn();
+            return execution.isLent() ? Progress.NEEDS_HANDLER_THREAD : run();
         }
     }
 
@@ -128,15 +140,16 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
         return filters.registry().turns();
     }
 
-    /** Kafka's reader has one error for a record that is too large and for a damaged one, so both get a second attempt. */
     private <T> T decoding(IntFunction<T> withinBytes) {
         try {
             return withinBytes.apply(
                     isLarge
                             ? DecodedBatches.BATCH_LIMIT_BYTES
                             : filters.registry().room().decodableBytes());
+        } catch (KafkaStorageException ofTheDisk) {
+            throw ofTheDisk;
         } catch (ApiException fault) {
-            throw isLarge ? fault : new NeedsTurn();
+            throw new Undecoded(fault);
         }
     }
 
@@ -187,6 +200,10 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
             isPostponed = true;
             return Progress.FINISHED;
         }
+        if (!filters.isWrite() && fetched == null && execution.budget().lacksRoomFor(topic)) {
+            end(MemoryRecords.EMPTY, null);
+            return Progress.FINISHED;
+        }
         if (decoded().visible().isEmpty() && unreadable == null) {
             return pass(filter);
         }
@@ -201,29 +218,33 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
                 call);
         Running begun = new Running(call, view, decoded());
         running = begun;
-        return after(
-                begun, call.run(filters.isWrite() ? () -> write(object, view) : () -> object.filterRead(view), true));
+        return after(begun, call.run(() -> show(filter, object, view), true));
     }
 
-    private void write(RecordFilter filter, RecordsView view) {
+    private void show(BoundFilter filter, RecordFilter object, RecordsView view) {
         ApiException fault = unreadable;
-        if (fault == null) {
-            filter.filterWrite(view);
-            return;
-        }
-        Integer count = decoded().firstBatch().countOrNull();
-        if (!filter.passesUnread(view, count == null ? 0 : Math.max(0, count))) {
+        if (fault == null && filters.isWrite()) {
+            object.filterWrite(view);
+        } else if (fault == null) {
+            object.filterRead(view);
+        } else if (!passesUnread(object, view)) {
             view.refuse(Errors.forException(fault), String.valueOf(fault.getMessage()));
+            if (!filters.isWrite()) { // a Fetch response has no field for the reason
+                filter.circuitBreaker()
+                        .log(
+                                request.apiKey(),
+                                "a stored batch of partition=" + batches.partition() + " cannot be decoded: "
+                                        + fault.getMessage());
+            }
         }
     }
 
-    private DecodedBatches decodeWritten() {
-        try {
-            return decoding(limitBytes -> DecodedBatches.written(batches.records(), limitBytes));
-        } catch (ApiException fault) {
-            unreadable = fault;
-            return DecodedBatches.unread(batches.records());
-        }
+    private boolean passesUnread(RecordFilter filter, RecordsView view) {
+        int count =
+                Math.max(0, Objects.requireNonNullElse(decoded().firstBatch().countOrNull(), 0));
+        return filters.isWrite()
+                ? filter.passesUnread((WrittenRecords) view, count)
+                : filter.passesUnread((FetchedRecords) view, count);
     }
 
     private @Nullable Progress after(Running ended, Outcome outcome) {
@@ -275,10 +296,18 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
 
     private DecodedBatches decoded() {
         if (filters.isWrite()) {
-            decoded = decoded == null ? decodeWritten() : decoded;
+            if (decoded == null) {
+                decoded = unreadable == null
+                        ? decoding(limitBytes -> DecodedBatches.written(batches.records(), limitBytes))
+                        : DecodedBatches.unread(batches.records());
+            }
             return decoded;
         }
-        fetched = fetched == null ? decoding(limitBytes -> execution.budget().decode(batches, limitBytes)) : fetched;
+        if (fetched == null) {
+            fetched = unreadable == null
+                    ? decoding(limitBytes -> execution.budget().decode(batches, limitBytes))
+                    : execution.budget().unread(batches);
+        }
         return fetched.decoded();
     }
 
@@ -291,7 +320,7 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
                 passed.clear();
                 return null;
             }
-            end(execution.budget().send(read), null);
+            end(execution.budget().send(read, topic), null);
         }
         return Progress.FINISHED;
     }

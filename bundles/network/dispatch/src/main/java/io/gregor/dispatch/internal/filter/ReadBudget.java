@@ -44,6 +44,15 @@ final class ReadBudget {
         return fetched;
     }
 
+    FetchedBatches unread(Batches stored) {
+        return FetchedBatches.unread(stored.records(), offsets.getOrDefault(stored.partition(), 0L));
+    }
+
+    /** Whether to spare the filters records that would most likely not be sent. */
+    boolean lacksRoomFor(String topic) {
+        return lease.isHopeless(topic);
+    }
+
     /** See {@link FetchedBatches#nextPart}. */
     boolean nextPart(FetchedBatches fetched) {
         boolean hasNext = fetched.nextPart();
@@ -52,13 +61,13 @@ final class ReadBudget {
     }
 
     /** What the consumer gets, which is nothing if the node has no room for a copy. */
-    Records send(FetchedBatches fetched) {
+    Records send(FetchedBatches fetched, String topic) {
         Records records = fetched.result(skipsControlBatches);
         if (fetched.isAsStored()) {
             return records;
         }
         copiedBytes += records.sizeInBytes();
-        return lease.hold(records.sizeInBytes()) ? records : MemoryRecords.EMPTY;
+        return lease.hold(records.sizeInBytes(), topic) ? records : MemoryRecords.EMPTY;
     }
 
     /** Allows as much decoding again. Call it when no partition has decoded records. */

@@ -4,11 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.dispatch.internal.records.DecodedBatches;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +27,12 @@ public final class ResponseRoom {
     /** A response that is unread for this long loses its connection, if another one finds no room. */
     static final long PATIENCE_MS = 15_000;
 
+    /** For so long after a refusal, like readers are refused before their records are filtered. */
+    static final long REFUSED_MS = 1_000;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(ResponseRoom.class);
     private static final int PORTIONS = 8;
+    private static final int MAX_REFUSED = 1_000;
 
     private final LongSupplier clockNs;
     private final long limitBytes;
@@ -35,6 +42,9 @@ public final class ResponseRoom {
     private final Set<Lease> oldestFirst = new LinkedHashSet<>();
 
     @GuardedBy("lock")
+    private final Map<Reader, Refusal> refused = new HashMap<>();
+
+    @GuardedBy("lock")
     private long heldBytes;
 
     @GuardedBy("lock")
@@ -42,6 +52,11 @@ public final class ResponseRoom {
 
     @GuardedBy("lock")
     private long disconnects;
+
+    /** What decides whether filters change records, as far as the node can tell. */
+    private record Reader(String topic, KafkaPrincipal principal) {}
+
+    private record Refusal(long bytes, long atNs) {}
 
     /** The values of the metrics. */
     record Usage(long heldBytes, long limitBytes, long refusals, long disconnects) {}
@@ -74,6 +89,13 @@ public final class ResponseRoom {
         Lease lease = new Lease(request);
         request.response().onCompleted(lease::end);
         return lease;
+    }
+
+    /** Large records leave an eighth to the others. A huge one needs only half of the room, or it could never be read. */
+    @GuardedBy("lock")
+    private boolean fits(long bytes) {
+        long roomBytes = bytes > 2 * SMALLEST_PORTION_BYTES ? limitBytes - limitBytes / PORTIONS : limitBytes;
+        return heldBytes + Math.min(bytes, limitBytes / 2) <= roomBytes;
     }
 
     private void disconnectUnread(long nowNs) {
@@ -111,20 +133,40 @@ public final class ResponseRoom {
             this.request = request;
         }
 
-        /** Returns false if there is no room. A huge record needs only half of the room, or it could never be read. */
-        boolean hold(long moreBytes) {
+        /** Whether a like reader has just found no room, and there still is none. That counts as a refusal. */
+        boolean isHopeless(String topic) {
+            synchronized (lock) {
+                Refusal last = refused.isEmpty() ? null : refused.get(reader(topic));
+                boolean isHopeless = last != null
+                        && !fits(last.bytes())
+                        && clockNs.getAsLong() - last.atNs() < TimeUnit.MILLISECONDS.toNanos(REFUSED_MS);
+                refusals += isHopeless ? 1 : 0;
+                return isHopeless;
+            }
+        }
+
+        private Reader reader(String topic) {
+            return new Reader(topic, request.context().principal());
+        }
+
+        /** Returns false if there is no room. */
+        boolean hold(long moreBytes, String topic) {
             long nowNs = clockNs.getAsLong();
             synchronized (lock) {
                 if (hasEnded) {
                     return true;
                 }
-                if (heldBytes + Math.min(moreBytes, limitBytes / 2) <= limitBytes) {
+                if (fits(moreBytes)) {
                     heldBytes += moreBytes;
                     bytes += moreBytes;
                     sinceNs = oldestFirst.add(this) ? nowNs : sinceNs;
                     return true;
                 }
                 refusals++;
+                if (refused.size() >= MAX_REFUSED) {
+                    refused.clear();
+                }
+                refused.put(reader(topic), new Refusal(moreBytes, nowNs));
             }
             disconnectUnread(nowNs);
             return false;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.FileRecords;
@@ -96,12 +97,30 @@ public final class FetchedBatches {
 
     /** Decodes the first part. Aborted batches are left out, because no filter sees them. */
     public FetchedBatches(Records stored, List<AbortedTransaction> aborted, long fromOffset, Limits limits) {
+        this(stored, fromOffset, limits);
+        load();
+        decode(new AbortedBatches(aborted));
+    }
+
+    private FetchedBatches(Records stored, long fromOffset, Limits limits) {
         this.stored = stored;
         this.fromOffset = fromOffset;
         this.limits = limits;
         this.decoded = DecodedBatches.fetched(fromOffset);
-        load();
-        decode(new AbortedBatches(aborted));
+    }
+
+    /** Only the consumer's next batch, as it is stored and without its records. For one that cannot be decoded. */
+    public static FetchedBatches unread(Records stored, long fromOffset) {
+        FetchedBatches unread = new FetchedBatches(stored, fromOffset, new Limits(0, 0, 0));
+        for (RecordBatch batch : stored.batches()) {
+            if (batch.lastOffset() >= fromOffset) {
+                unread.taken.add(new Taken(batch, false));
+                unread.decoded.add(batch, List.of());
+                return unread;
+            }
+            unread.startPosition += batch.sizeInBytes();
+        }
+        throw new CorruptRecordException("no batch has offset=" + fromOffset);
     }
 
     private static boolean isEmpty(RecordBatch batch) {

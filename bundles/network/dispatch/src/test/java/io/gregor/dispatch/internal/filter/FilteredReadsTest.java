@@ -7,6 +7,7 @@ import io.gregor.internal.request.OutgoingResponse;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -57,6 +58,25 @@ class FilteredReadsTest extends RecordFiltersFixture {
     }
 
     @Test
+    void refusalsCostNoFilterCallsAndLargeRecordsLeaveRoomForSmallOnes() {
+        AtomicInteger calls = new AtomicInteger();
+        add(onBoth(records -> calls.incrementAndGet()));
+        List<OutgoingResponse> unread = fill();
+        calls.set(0);
+
+        Stream.generate(() -> fetch("t", LARGE_RECORD)).limit(100).forEach(OutgoingResponse::dropped);
+        assertThat(calls).hasValue(0);
+
+        for (int i = 0; i < 25; i++) {
+            fetch("t-small", FULL_BATCH);
+            assertThat(sentBytes()).isPositive();
+        }
+        unread.forEach(OutgoingResponse::dropped);
+        fetch("t", LARGE_RECORD);
+        assertThat(sentBytes()).isPositive();
+    }
+
+    @Test
     void unchangedRecordsNeedNoRoom() {
         fill();
 
@@ -68,9 +88,9 @@ class FilteredReadsTest extends RecordFiltersFixture {
     @Test
     void readersThatDoNotReadLoseTheirConnectionsOnlyIfOthersNeedTheRoom() {
         List<OutgoingResponse> unread = fill();
-        node.filters.passMs(ResponseRoom.PATIENCE_MS - 1);
+        node.filters.passMs(ResponseRoom.PATIENCE_MS - ResponseRoom.REFUSED_MS);
         fetch("t", LARGE_RECORD);
-        node.filters.passMs(1);
+        node.filters.passMs(ResponseRoom.REFUSED_MS);
         fetch("t", records());
         assertThat(room.usage().disconnects()).isZero();
 
@@ -78,7 +98,7 @@ class FilteredReadsTest extends RecordFiltersFixture {
 
         assertThat(node.connection.posted)
                 .filteredOn(one -> one.kind() == OutgoingResponse.Kind.CLOSE)
-                .hasSize(16);
+                .hasSize(14);
         unread.forEach(OutgoingResponse::dropped);
         fetch("t", LARGE_RECORD);
         assertThat(sentBytes()).isPositive();

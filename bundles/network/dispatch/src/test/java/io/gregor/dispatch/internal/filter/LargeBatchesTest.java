@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.api.records.WrittenRecords;
 import io.gregor.dispatch.internal.Frames;
@@ -44,6 +45,29 @@ class LargeBatchesTest extends RecordFiltersFixture {
         add(onWrite(records -> {}));
         writeBatchOf(MEBIBYTE);
         assertThat(results()).containsExactly("MESSAGE_TOO_LARGE");
+    }
+
+    @Test
+    void storedRecordThatCannotBeDecodedReachesTheConsumerOnlyIfEveryFilterAgrees() {
+        add(new RecordFilter() {
+            @Override
+            public void filterRead(FetchedRecords records) {}
+
+            @Override
+            public boolean passesUnread(FetchedRecords batch, int count) {
+                return count == 1;
+            }
+        });
+        MemoryRecords huge = batchOf(1, new byte[COUNT << 20]);
+        MemoryRecords damaged = batchOf(1, MEBIBYTE);
+        damaged.buffer().put(damaged.sizeInBytes() - 1, (byte) 7);
+        List.of(huge, damaged).forEach(stored -> begin(ApiKeys.FETCH, "t", stored));
+        assertThat(results).extracting(one -> one.records()).containsExactly(huge, damaged);
+
+        add(onBoth(records -> {}));
+        results.clear();
+        List.of(huge, damaged).forEach(stored -> begin(ApiKeys.FETCH, "t", stored));
+        assertThat(results()).containsExactly("INVALID_RECORD", "CORRUPT_MESSAGE");
     }
 
     @Test
