@@ -8,7 +8,7 @@ import org.apache.kafka.common.Uuid;
 
 /** The replicas of this broker that lack records which they once had. Shared: any thread. */
 public interface IncompleteReplicas {
-    /** The offsets from the first to the end of the last segment that has been deleted from a log. */
+    /** The offsets from the first to the end of the last segment of a log that has been deleted or shortened. */
     record Hole(long offset, long endOffset) {}
 
     /**
@@ -30,8 +30,8 @@ public interface IncompleteReplicas {
         /** What is known about the loss, for the operator. */
         public String evidence() {
             if (hole.isPresent()) {
-                return "segment files are missing between offset=" + hole.get().offset() + " and endOffset="
-                        + hole.get().endOffset();
+                return "segment files are missing or shortened between offset="
+                        + hole.get().offset() + " and endOffset=" + hole.get().endOffset();
             }
             if (endOffset == COPYING) {
                 return "its log is an unfinished copy";

@@ -29,17 +29,21 @@ public enum SegmentList {
      * One segment.
      *
      * @param endOffset the base offset of the next one; for the last, an offset that it has reached
+     * @param bytes the size of its file; 0 for the last, which a truncation can shorten without a trace
      * @param isUploaded whether remote storage has its records too
      */
-    public record Segment(long baseOffset, long endOffset, boolean isUploaded) {
+    public record Segment(long baseOffset, long endOffset, int bytes, boolean isUploaded) {
         private String line() {
-            return baseOffset + " " + endOffset + " " + isUploaded + "\n";
+            return baseOffset + " " + endOffset + " " + bytes + " " + isUploaded + "\n";
         }
 
         private static Segment parse(String line) {
             List<String> words = List.of(line.split(" ", -1));
             return new Segment(
-                    Long.parseLong(words.get(0)), Long.parseLong(words.get(1)), Boolean.parseBoolean(words.get(2)));
+                    Long.parseLong(words.get(0)),
+                    Long.parseLong(words.get(1)),
+                    Integer.parseInt(words.get(2)),
+                    Boolean.parseBoolean(words.get(3)));
         }
     }
 

@@ -23,34 +23,58 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the segments that somebody has deleted from a log that is not loaded yet. Gaps in the offsets prove nothing,
- * since compaction leaves them too. Immutable. Used by the metadata loader thread.
+ * Finds the segments that somebody has deleted or shortened in a log that is not loaded yet. Gaps in the offsets prove
+ * nothing, since compaction leaves them too. Immutable. Used by the metadata loader thread.
  *
  * @param startOffset nobody misses the records before it
+ * @param recoveryPoint a power failure can shorten the segments that end behind it
  */
-record DeletedSegments(Path folder, long startOffset) {
+record DeletedSegments(Path folder, long startOffset, long recoveryPoint) {
     private static final Logger LOGGER = LoggerFactory.getLogger(DeletedSegments.class);
 
-    /** The expected segments that have no file. Those at the beginning may be gone if remote storage has them. */
-    List<Segment> sinceLastRun() {
+    private List<Segment> expected() {
         Optional<List<Segment>> expected = read(SegmentList.EXPECTED);
         if (expected.isEmpty()) {
             LOGGER.info("list of segments is torn, so a deleted segment would not be noticed: directory={}", folder);
         }
         return expected.orElse(List.of()).stream()
                 .filter(one -> one.endOffset() > startOffset)
-                .dropWhile(one -> one.isUploaded() && isGone(one))
-                .filter(this::isGone)
                 .toList();
     }
 
-    private boolean isGone(Segment segment) {
-        return Stream.of("", LogFileUtils.DELETED_FILE_SUFFIX, LogFileUtils.SWAP_FILE_SUFFIX)
-                .allMatch(suffix -> Files.notExists(file(segment, suffix).toPath()));
+    /** Segments at the beginning may be gone if remote storage has them. */
+    private List<Segment> missingOf(List<Segment> expected) {
+        return expected.stream()
+                .dropWhile(one -> one.isUploaded() && isGone(one))
+                .filter(one -> isGone(one) || isShortened(one))
+                .toList();
     }
 
-    private File file(Segment segment, String suffix) {
-        return LogFileUtils.logFile(folder.toFile(), segment.baseOffset(), suffix);
+    /**
+     * The log leaves a renamed file for as long as the list has the old size: the segment's own if it is replaced, and
+     * that of the next one if it is truncated.
+     */
+    private boolean isShortened(Segment segment) {
+        File file = file(segment);
+        return segment.endOffset() <= recoveryPoint
+                && file.length() < segment.bytes()
+                && file.exists()
+                && !isRenamed(segment.baseOffset())
+                && !isRenamed(segment.endOffset());
+    }
+
+    private boolean isGone(Segment segment) {
+        return Files.notExists(file(segment).toPath()) && !isRenamed(segment.baseOffset());
+    }
+
+    private boolean isRenamed(long baseOffset) {
+        return !Stream.of(LogFileUtils.DELETED_FILE_SUFFIX, LogFileUtils.SWAP_FILE_SUFFIX)
+                .allMatch(suffix -> Files.notExists(LogFileUtils.logFile(folder.toFile(), baseOffset, suffix)
+                        .toPath()));
+    }
+
+    private File file(Segment segment) {
+        return LogFileUtils.logFile(folder.toFile(), segment.baseOffset());
     }
 
     /**
@@ -59,10 +83,22 @@ record DeletedSegments(Path folder, long startOffset) {
      * @param known what an earlier start has found. Once the log may have been cut, no file counts as put back.
      */
     Optional<Hole> note(Optional<Replica> known) {
-        List<Segment> missing = new ArrayList<>(sinceLastRun());
-        known.ifPresent(replica -> noted().stream()
+        List<Segment> expected = expected();
+        for (Segment one : expected) {
+            // An empty file would hide the segment's copy in remote storage.
+            if (file(one).length() == 0 && isShortened(one)) {
+                delete(file(one));
+            }
+        }
+        List<Segment> missing = new ArrayList<>(missingOf(expected));
+        List<Segment> earlier = known.isPresent() ? noted() : List.of();
+        // Loading then rebuilds the indexes for what the file has now, and cuts a partial batch.
+        Stream.concat(missing.stream(), earlier.stream())
+                .filter(one -> file(one).exists())
+                .forEach(one -> delete(LogFileUtils.offsetIndexFile(folder.toFile(), one.baseOffset())));
+        known.ifPresent(replica -> earlier.stream()
                 .filter(one ->
-                        replica.endOffset() == Replica.COPYING || file(one, "").length() == 0)
+                        replica.endOffset() == Replica.COPYING || file(one).length() < Math.max(1, one.bytes()))
                 .forEach(missing::add));
         List<Segment> sorted = missing.stream()
                 .distinct()
@@ -74,6 +110,14 @@ record DeletedSegments(Path folder, long startOffset) {
                 : Optional.of(new Hole(
                         sorted.get(0).baseOffset(),
                         sorted.get(sorted.size() - 1).endOffset()));
+    }
+
+    private static void delete(File file) {
+        try {
+            Files.deleteIfExists(file.toPath());
+        } catch (IOException fault) {
+            throw DiskAccess.explain(file.toPath(), fault);
+        }
     }
 
     private List<Segment> noted() {
@@ -102,7 +146,7 @@ record DeletedSegments(Path folder, long startOffset) {
 
     /** Renames a future log that lacks segments to {@code -stray}, since it would replace a whole log. */
     boolean setAsideIfAny(TopicPartition partition) {
-        if (sinceLastRun().isEmpty()) {
+        if (missingOf(expected()).isEmpty()) {
             return false;
         }
         Path stray = folder.resolveSibling(UnifiedLog.logStrayDirName(partition));

@@ -96,12 +96,16 @@ final class StoredLogs {
     }
 
     DeletedSegments deletedSegments(TopicIdPartition partition) {
-        return new DeletedSegments(folder(partition), offset(START_OFFSETS, partition.topicPartition()));
+        return deletedSegments(folder(partition), partition.topicPartition());
+    }
+
+    private DeletedSegments deletedSegments(Path folder, TopicPartition partition) {
+        return new DeletedSegments(folder, offset(START_OFFSETS, partition), offset(RECOVERY_POINTS, partition));
     }
 
     void setAsideFutureLogsWithHoles() {
         futureFolders.forEach((partition, folder) -> {
-            if (new DeletedSegments(folder, offset(START_OFFSETS, partition)).setAsideIfAny(partition)) {
+            if (deletedSegments(folder, partition).setAsideIfAny(partition)) {
                 future.remove(partition);
             }
         });

@@ -153,6 +153,8 @@ final class AdaptedLogManager extends LogManager {
             if (cleaner() != null) {
                 cleaner().shutdown();
             }
+            // The last update removes renamed files, which explain why a segment is shorter than a stale list says.
+            listed.updateAll(false);
             listed.updateAll(true);
         } finally {
             super.shutdown(brokerEpoch);
@@ -186,11 +188,16 @@ final class AdaptedLogManager extends LogManager {
      * and no checkpoint had the start offset, the next start would conclude that somebody has deleted segments.
      */
     private void checkpointStartOffsetsFirst() {
-        if (allLogs().stream()
-                .anyMatch(log -> log.recoveryPoint() == log.logStartOffset()
-                        && log.recoveryPoint() > log.activeSegment().baseOffset())) {
+        if (allLogs().stream().anyMatch(AdaptedLogManager::mayHaveSkippedASync)) {
             checkpointLogStartOffsets();
         }
+    }
+
+    /** Whether the start offset is in the unsynced part of the last segment, or has passed a whole one. */
+    private static boolean mayHaveSkippedASync(UnifiedLog log) {
+        long start = log.logStartOffset();
+        return (log.recoveryPoint() == start && start > log.activeSegment().baseOffset())
+                || log.logSegments().stream().skip(1).limit(1).anyMatch(second -> second.baseOffset() <= start);
     }
 
     /**

@@ -3,6 +3,8 @@ package io.gregor.internal.resident.storage;
 import io.gregor.internal.storage.LogEnd;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -41,6 +43,9 @@ record DamageBeforeRecovery(TopicPartition partition, File folder, long recovery
             Path segment = segments.get(i);
             List<Path> later = segments.subList(i + 1, segments.size());
             boolean endsTheLog = !wasClosedCleanly && (later.isEmpty() || baseOffset(later.get(0)) > recoveryPoint);
+            if (wasClosedCleanly && later.isEmpty()) {
+                dropIndexIfShortened(segment);
+            }
             if (endsTheLog
                     || !LogFileUtils.offsetIndexFile(folder, baseOffset(segment))
                             .exists()) {
@@ -48,6 +53,38 @@ record DamageBeforeRecovery(TopicPartition partition, File folder, long recovery
                         .ifPresent(position ->
                                 report(new LogEnd(partition, segment, position, endsTheLog ? later : List.of())));
             }
+        }
+    }
+
+    /**
+     * After a clean stop, Kafka trusts the last segment. If its end is gone, the log would append behind a partial batch,
+     * and index offsets twice. Without its index, the segment is recovered.
+     */
+    private void dropIndexIfShortened(Path segment) throws IOException {
+        File index = LogFileUtils.offsetIndexFile(folder, baseOffset(segment));
+        int position = lastPosition(index);
+        long nextOffset = baseOffset(segment);
+        try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
+            for (RecordBatch batch : records.batchesFrom(position)) {
+                nextOffset = batch.nextOffset();
+            }
+        } catch (CorruptRecordException damaged) {
+            LOGGER.debug("damaged batch: file={}", segment, damaged);
+            return;
+        }
+        if (nextOffset < recoveryPoint) {
+            Files.deleteIfExists(index.toPath());
+        }
+    }
+
+    /** Each entry of an offset index ends with a position. */
+    private static int lastPosition(File index) throws IOException {
+        if (index.length() < Integer.BYTES) {
+            return 0;
+        }
+        try (RandomAccessFile entries = new RandomAccessFile(index, "r")) {
+            entries.seek(entries.length() - Integer.BYTES);
+            return Math.max(0, entries.readInt());
         }
     }
 

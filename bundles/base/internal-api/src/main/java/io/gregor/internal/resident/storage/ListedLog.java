@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
@@ -87,9 +88,12 @@ final class ListedLog {
         List<Segment> filled = new ArrayList<>();
         List<LogSegment> all = now.segments();
         for (int i = 0; i < all.size(); i++) {
-            long end = i + 1 < all.size() ? all.get(i + 1).baseOffset() : log.logEndOffset();
-            if (all.get(i).size() > 0) {
-                filled.add(new Segment(all.get(i).baseOffset(), end, end - 1 <= now.uploadedOffset()));
+            boolean isActive = i + 1 == all.size();
+            long end = isActive ? log.logEndOffset() : all.get(i + 1).baseOffset();
+            int bytes = all.get(i).size();
+            if (bytes > 0) {
+                filled.add(new Segment(
+                        all.get(i).baseOffset(), end, isActive ? 0 : bytes, end - 1 <= now.uploadedOffset()));
             }
         }
         return filled;
@@ -104,14 +108,14 @@ final class ListedLog {
         return replaced.exists() && !(deletes && replaced.delete());
     }
 
-    /** A list that lacks segments is still true, so only one that shrinks has to reach the disk. */
+    /** A list that lacks segments or bytes is still true, so only one that shrinks has to reach the disk. */
     @GuardedBy("lock")
     private void write(File folder, List<Segment> next) {
         if (next.equals(written)) {
             return;
         }
-        Set<Long> kept = next.stream().map(Segment::baseOffset).collect(Collectors.toSet());
-        boolean shrinks = written.stream().anyMatch(one -> !kept.contains(one.baseOffset()));
+        Map<Long, Integer> kept = next.stream().collect(Collectors.toMap(Segment::baseOffset, Segment::bytes));
+        boolean shrinks = written.stream().anyMatch(one -> kept.getOrDefault(one.baseOffset(), -1) < one.bytes());
         try {
             SegmentList.EXPECTED.write(folder.toPath(), next);
             if (shrinks) {
