@@ -3,6 +3,8 @@ package io.gregor.replication.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +25,18 @@ class HoleSearchTest extends HealerFixture {
 
         copy.restart();
         assertThat(loss(copy)).contains("offset=10 and endOffset=20");
+    }
+
+    @Test
+    void namesAllOffsetsOfEmptiedNeighbours() throws Exception {
+        Copy copy = copy();
+        for (Path file : List.of(copy.file(0), copy.file(10))) {
+            Files.write(file, new byte[0]);
+        }
+
+        copy.restart();
+
+        assertThat(loss(copy)).contains("offset=0 and endOffset=20");
     }
 
     @Test

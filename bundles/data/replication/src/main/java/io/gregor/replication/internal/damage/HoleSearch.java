@@ -1,10 +1,12 @@
 package io.gregor.replication.internal.damage;
 
+import io.gregor.internal.storage.IncompleteReplicas.Hole;
 import io.gregor.replication.internal.partition.Partition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.kafka.storage.internals.log.LogCleaner;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for missing segments while a log is verified. Its result is only shown, and changes nothing, so it may also count
@@ -12,7 +14,10 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  */
 final class HoleSearch {
     private String deletedFile = "";
-    private String gap = "";
+
+    /** From the first offset that is missing to the last. */
+    private @Nullable Hole gaps;
+
     private boolean wasCompacted;
 
     /** Takes the next segment, which has no damage. */
@@ -26,10 +31,9 @@ final class HoleSearch {
         if (deletedFile.isEmpty() && Files.notExists(file) && pinned.isCurrent() && file.equals(pinned.file())) {
             deletedFile = "file=" + file + " is deleted, and is readable only until the broker stops";
         }
-        if (gap.isEmpty() && !wasCompacted && offsets.next() < pinned.endOffset()) {
+        if (!wasCompacted && offsets.next() < pinned.endOffset()) {
             wasCompacted = pinned.endOffset() <= cleanedOffset(pinned.partition());
-            gap = "no segment has those between offset=" + offsets.next() + " and endOffset=" + pinned.endOffset()
-                    + "; unless the topic was once compacted, see docs/operate/recover.md#deleted-segment-files";
+            gaps = new Hole(gaps == null ? offsets.next() : gaps.offset(), pinned.endOffset());
         }
     }
 
@@ -43,6 +47,10 @@ final class HoleSearch {
 
     /** Empty if nothing seems to be missing. */
     String evidence() {
-        return deletedFile.isEmpty() && !wasCompacted ? gap : deletedFile;
+        if (!deletedFile.isEmpty() || wasCompacted || gaps == null) {
+            return deletedFile;
+        }
+        return "some or all are missing between offset=" + gaps.offset() + " and endOffset=" + gaps.endOffset()
+                + "; unless the topic was once compacted, see docs/operate/recover.md#deleted-segment-files";
     }
 }
