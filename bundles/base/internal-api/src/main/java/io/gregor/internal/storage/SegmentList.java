@@ -37,13 +37,14 @@ public enum SegmentList {
             return baseOffset + " " + endOffset + " " + bytes + " " + isUploaded + "\n";
         }
 
+        /** A line may lack the size. */
         private static Segment parse(String line) {
             List<String> words = List.of(line.split(" ", -1));
             return new Segment(
                     Long.parseLong(words.get(0)),
                     Long.parseLong(words.get(1)),
-                    Integer.parseInt(words.get(2)),
-                    Boolean.parseBoolean(words.get(3)));
+                    words.size() > 3 ? Integer.parseInt(words.get(2)) : 0,
+                    Boolean.parseBoolean(words.get(words.size() - 1)));
         }
     }
 
