@@ -3,9 +3,11 @@ package io.gregor.groups;
 import io.gregor.engine.coordinator.CoordinatorKind;
 import io.gregor.engine.coordinator.CoordinatorLedger;
 import io.gregor.groups.internal.Coordinators;
+import io.gregor.groups.internal.EarlyOffsetChecks;
 import io.gregor.groups.internal.GroupAdmission;
 import io.gregor.groups.internal.GroupCoordinatorAdapter;
 import io.gregor.groups.internal.LiveAuthorizer;
+import io.gregor.groups.internal.OffsetExpiry;
 import io.gregor.groups.internal.PartitionMetadataClients;
 import io.gregor.groups.internal.PendingCalls;
 import io.gregor.internal.dispatch.Authorization;
@@ -17,6 +19,7 @@ import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.HeapBudget;
+import io.gregor.internal.node.HeapShare;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
@@ -71,6 +74,7 @@ public final class GroupCoordination {
     private final Parts parts;
     private final CoordinatorLedger ledger;
     private final CoordinatorRoom room;
+    private final EarlyOffsetChecks checks;
     private final PendingCalls calls = new PendingCalls();
     private final PartitionMetadataClient endOffsets;
     private final DeferredRegistration<GroupCoordinator> registration;
@@ -130,6 +134,11 @@ public final class GroupCoordination {
         this.subscription = new MetadataSubscription(feed, faults, PART, subscriber);
         running.writer().attach(replicas);
         subscription.start(left.map(GroupCoordinatorState::image), this::registerServices);
+        this.checks = new EarlyOffsetChecks(
+                live::offsetsRetentionMs,
+                () -> budget.warning(HeapShare.GROUPS).isPresent(),
+                new OffsetExpiry(running.coordinator(), live)::run);
+        checks.start(timer);
         slot.taken();
     }
 
@@ -145,6 +154,7 @@ public final class GroupCoordination {
      */
     @Deactivate
     public void stop() {
+        checks.close();
         registration.close();
         endOffsetsRegistration.close();
         configsRegistration.close();

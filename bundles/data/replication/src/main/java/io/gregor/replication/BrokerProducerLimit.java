@@ -71,10 +71,12 @@ public final class BrokerProducerLimit {
         }
         budget.settle();
         this.endDraw = heap.draw(HeapShare.PRODUCERS, budget);
+        EarlyExpiry expiry = new EarlyExpiry(
+                logs.manager(), () -> heap.warning(HeapShare.PRODUCERS).isPresent(), Time.SYSTEM);
         this.tasks = List.of(
                 schedule(logs, "producer-size", size),
                 schedule(logs, "producer-accounts", budget::settle),
-                schedule(logs, "producer-expiry", new EarlyExpiry(logs.manager(), budget, Time.SYSTEM)));
+                schedule(logs, "producer-expiry", expiry));
         this.services = new ServiceRegistrations(context, Role.BROKER);
         services.add(NodeReconfigurable.class, new Setting(budget));
         services.add(ProducerLimit.class, budget);

@@ -167,7 +167,7 @@ public final class TransactionCoordination {
         RepeatingTask.every(settings.abortIntervalMs(), timer, () -> stateManager.abortTimedOut(this::newProducerId));
         IdExpiry expiry = new IdExpiry(settings.idExpirationMs(), stateManager::expire);
         RepeatingTask.every(settings.expiryIntervalMs(), timer, expiry::check);
-        RepeatingTask.every(CHANGED_EXPIRY_MS, timer, expiry::checkIfChanged);
+        RepeatingTask.every(CHANGED_EXPIRY_MS, timer, () -> expiry.checkIfDue(CHANGED_EXPIRY_MS));
         subscription.start(registration::publish);
         this.services = new ServiceRegistrations(context, Role.BROKER);
         services.add(NodeReconfigurable.class, expiry);

@@ -263,15 +263,11 @@ class ProducerBudgetTest extends ReplicaManagerFixture {
     }
 
     @Test
-    void aLoweredExpirationIsAppliedOnceAndOnlyAtTheLimit() {
-        EarlyExpiry expiry = new EarlyExpiry(logs(), budget, broker.clock);
+    void aLoweredExpirationIsAppliedOnceAlsoBelowTheLimit() {
+        EarlyExpiry expiry = new EarlyExpiry(logs(), () -> false, broker.clock);
         broker.clock.skip(Duration.ofHours(2).toMillis());
         logs().producerStateManagerConfig().setProducerIdExpirationMs(3_600_000);
-        add(LIMIT - 1, CARELESS, ALONE);
-        expiry.run();
-        assertThat(broker.log(ALONE).producerIdCount()).isEqualTo(LIMIT - 1);
-
-        add(1, CARELESS, ALONE);
+        add(LIMIT / 2, CARELESS, ALONE);
         expiry.run();
         passTime();
 

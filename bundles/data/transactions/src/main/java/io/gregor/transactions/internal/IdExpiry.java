@@ -18,6 +18,9 @@ public final class IdExpiry implements NodeReconfigurable {
     private volatile int expirationMs;
     private volatile int appliedMs;
 
+    /** Since the last check. Owned by the timer thread. */
+    private long uncheckedMs;
+
     /** Until then, a longer time than the file's may be on its way. */
     private volatile boolean isKnown;
 
@@ -47,13 +50,20 @@ public final class IdExpiry implements NodeReconfigurable {
     public void check() {
         if (isKnown) {
             appliedMs = expirationMs;
+            uncheckedMs = 0;
             expire.accept(appliedMs);
         }
     }
 
-    /** Spares an operator who makes room the hour until the regular check. */
-    public void checkIfChanged() {
-        if (expirationMs != appliedMs) {
+    /**
+     * Spares an operator who makes room the hour until the regular check: checks after a change, and once in each
+     * expiration time.
+     *
+     * @param passedMs since the previous call
+     */
+    public void checkIfDue(long passedMs) {
+        uncheckedMs += passedMs;
+        if (expirationMs != appliedMs || uncheckedMs >= expirationMs) {
             check();
         }
     }

@@ -29,12 +29,22 @@ class IdExpiryTest {
     @Test
     void aChangeIsAppliedOnceWithoutTheRegularCheck() {
         expiry.known(FakeNodeConfig.of());
-        expiry.checkIfChanged();
+        expiry.checkIfDue(0);
         set("10");
-        expiry.checkIfChanged();
-        expiry.checkIfChanged();
+        expiry.checkIfDue(0);
+        expiry.checkIfDue(0);
 
         assertThat(checks).containsExactly(10L);
+    }
+
+    @Test
+    void aShortExpirationIsCheckedInItsOwnTime() {
+        expiry.known(FakeNodeConfig.of());
+        for (int call = 0; call < 5; call++) {
+            expiry.checkIfDue(500);
+        }
+
+        assertThat(checks).containsExactly(1000L, 1000L);
     }
 
     private void set(String value) {
