@@ -21,6 +21,7 @@ export default function requests(view, wantedRole) {
   const role = session.roles.includes(wantedRole) ? wantedRole : session.roles[0];
   const flow = view.flow(role);
   const tune = view.command(['tune:show', role], 15_000);
+  const node = view.command(['node:show'], 10_000);
   const changes = view.command(['change:list', '--local', '--top', '30'], 15_000);
   const drawCurves = curves(view, [CURVES.requests, CURVES.bytes, CURVES.busy, CURVES.time]);
   const used = new Set();
@@ -29,15 +30,28 @@ export default function requests(view, wantedRole) {
     session.roles.map(one => h('a', {href: '#requests/' + one, 'aria-current': one === role && 'true'}, one)));
 
   view.show(() => [
-    !tune.denied && verdict(diagnosis(), tune),
+    warnings(node),
+    !tune.denied && verdict(diagnosis(), tune, node.result?.heapWarnings?.length > 0),
     panel('The way of a request', flow, result =>
       h('div.picture', svg('svg', {'data-own': true, 'aria-hidden': 'true'}), stations(result, diagnosis()?.bottleneck, used)), roles()),
     !flow.denied && panel('The last ten minutes', {result: flow.result}, result => drawCurves(result, changes.result)),
   ], () => flow.result && drawRibbons(document.querySelector('.picture'), flow.result));
 }
 
-function verdict(diagnosis, tune) {
-  const [tone, headline] = VERDICTS[diagnosis?.bottleneck] ?? ['', 'Looking for the bottleneck…'];
+function warnings(node) {
+  const lines = node.result?.heapWarnings ?? [];
+  const isFull = lines.some(line => line.includes(' is full'));
+  return lines.length > 0 && h('section.verdict', {class: isFull ? 'bad' : 'warn'},
+    h('div',
+      h('div.head', h('h2', isFull ? 'The node has no room for new client state' : 'Client state is filling the heap'), h('code', node.words.join(' '))),
+      lines.map(line => h('p', line))));
+}
+
+// The diagnosis knows only threads and disks, so beside a warning it must not say that all is well.
+function verdict(diagnosis, tune, isWarned) {
+  const [tone, headline] = isWarned && diagnosis?.bottleneck === 'none'
+    ? ['', 'Threads and disk keep up']
+    : VERDICTS[diagnosis?.bottleneck] ?? ['', 'Looking for the bottleneck…'];
   const [, command, number] = diagnosis?.advice.match(/(handlers:threads|processors:set) (\d+)/) ?? [];
   const remedy = command === 'processors:set' ? networkThreads : handlerThreads;
   return h('section.verdict', {class: tone},
