@@ -10,6 +10,7 @@ import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.HeapShare;
 import io.gregor.internal.resident.node.HeapBounds;
 import io.gregor.testing.FakeNodeConfig;
+import io.gregor.testing.ManualTime;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,8 @@ class HeapBoundsTest {
     private static final long MIB = 1 << 20;
     private static final long HEAP = 1024 * MIB;
 
-    private final HeapBounds bounds = new HeapBounds(FakeNodeConfig.of().values(), HEAP, true);
+    private final ManualTime time = new ManualTime();
+    private final HeapBounds bounds = new HeapBounds(FakeNodeConfig.of().values(), HEAP, true, time);
 
     @Test
     void aWeekOfAFlinkJobFitsAndIsReported() {
@@ -28,7 +30,7 @@ class HeapBoundsTest {
 
         assertThat(bounds.bound(TRANSACTIONAL_IDS).limitBytes()).isGreaterThan(483_840 * 500L);
         assertThat(bounds.bound(PRODUCERS).limitBytes()).isGreaterThan(829_440 * 300L);
-        assertThat(bounds.warnings()).hasSize(2).allMatch(line -> line.matches(".* 8[23] % full.*POOLING.*-Xmx"));
+        assertThat(bounds.warnings()).hasSize(2).allMatch(line -> line.matches(".* 8[34] % full.*POOLING.*-Xmx"));
     }
 
     @Test
@@ -41,6 +43,62 @@ class HeapBoundsTest {
         assertThat(bounds.bound(GROUPS).limitBytes()).isGreaterThan(70 * MIB);
         assertThat(bounds.bound(TRANSACTIONAL_IDS).limitBytes()).isGreaterThan(20 * MIB);
         assertThat(bounds.maxBytes(LAG_METRICS)).isBetween(20 * MIB, 30 * MIB);
+    }
+
+    @Test
+    void aRunawayMeetsItsLimitBeforeALargerSteadyShare() {
+        hold(PRODUCERS, 500 * MIB);
+
+        long runaway = runAway(GROUPS, 0);
+
+        assertThat(runaway).isBetween(60 * MIB, 61 * MIB);
+        assertThat(bounds.bound(PRODUCERS).limitBytes()).isGreaterThan(520 * MIB);
+        assertThat(bounds.warning(GROUPS).orElseThrow()).contains("is full");
+        assertThat(bounds.warning(PRODUCERS).orElseThrow()).contains("99 % full");
+    }
+
+    @Test
+    void aRunawayDoesNotGetTheRoomThatASteadyShareNeedsAgainAfterAnExpiry() {
+        hold(PRODUCERS, 500 * MIB);
+        long runaway = runAway(GROUPS, 0);
+
+        for (int check = 0; check < 5; check++) {
+            hold(PRODUCERS, 400 * MIB);
+            assertThat(runAway(GROUPS, runaway)).isEqualTo(runaway);
+            time.advanceMs(600_000);
+            hold(PRODUCERS, 500 * MIB);
+            assertThat(bounds.bound(PRODUCERS).limitBytes()).isGreaterThan(500 * MIB);
+        }
+
+        hold(PRODUCERS, 400 * MIB);
+        time.advanceMs(1_400_000);
+        assertThat(runAway(GROUPS, runaway)).isEqualTo(runaway + 100 * MIB);
+    }
+
+    @Test
+    void whatWasLoadedIsNotGrowthAndIsReportedWithoutAClient() {
+        hold(GROUPS, 70 * MIB);
+        bounds.draw(TRANSACTIONAL_IDS, new Loaded(500 * MIB));
+
+        assertThat(bounds.bound(TRANSACTIONAL_IDS).limitBytes()).isBetween(505 * MIB, 510 * MIB);
+        assertThat(bounds.warning(TRANSACTIONAL_IDS).orElseThrow())
+                .contains("; bytes=" + 500 * MIB + " are from before the start");
+    }
+
+    private record Loaded(long bytes) implements HeapBudget.Source {
+        @Override
+        public long inheritedBytes() {
+            return bytes;
+        }
+    }
+
+    private long runAway(HeapShare share, long fromBytes) {
+        long bytes = fromBytes;
+        while (bytes < bounds.bound(share).limitBytes()) {
+            bytes += MIB;
+            hold(share, bytes);
+        }
+        return bytes;
     }
 
     @Test
@@ -69,11 +127,11 @@ class HeapBoundsTest {
 
     @Test
     void logsAndLongReferencesComeOffTheBudgetButLeaveSome() {
-        assertThat(bounds.budgetBytes() / MIB).isEqualTo(568);
+        assertThat(bounds.budgetBytes() / MIB).isEqualTo(560);
         assertThat(new HeapBounds(FakeNodeConfig.of().values(), HEAP, false).budgetBytes() / MIB)
-                .isEqualTo(329);
+                .isEqualTo(321);
         bounds.logs(10_000);
-        assertThat(bounds.budgetBytes() / MIB).isEqualTo(397);
+        assertThat(bounds.budgetBytes() / MIB).isEqualTo(389);
         bounds.logs(40_000);
         assertThat(bounds.budgetBytes() / MIB).isEqualTo(255);
     }

@@ -4,6 +4,7 @@ import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.HeapShare;
 import io.gregor.internal.resident.node.HeapBounds;
 import io.gregor.shared.fault.Causes;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.TopicPartition;
@@ -20,12 +22,14 @@ import org.apache.kafka.common.config.AbstractConfig;
  * What clients have left on one broker of a running cluster, for a comparison with Gregor's bounds. Immutable.
  *
  * @param groups an even part of the cluster's, as are the offsets and the transactional ids
+ * @param joined those of the groups that have had members
  * @param entries those of producers in the broker's replicas
  */
-record ClientState(long groups, long offsets, long ids, long entries, int logs) {
-    private static final long GROUP_BYTES = 1800;
-    private static final long OFFSET_BYTES = 200;
-    private static final long ID_BYTES = 500;
+record ClientState(long groups, long joined, long offsets, long ids, long entries, int logs) {
+    private static final long GROUP_BYTES = 800;
+    private static final long JOINED_BYTES = 680;
+    private static final long OFFSET_BYTES = 120;
+    private static final long ID_BYTES = 300;
     private static final long ENTRY_BYTES = 300;
     private static final int SAMPLED_GROUPS = 200;
 
@@ -33,14 +37,14 @@ record ClientState(long groups, long offsets, long ids, long entries, int logs) 
     private static final int PARTITIONS_AT_ONCE = 4;
 
     /** Adds offsets and producers to what is listed already. A part that cannot be asked is reported, and counts as 0. */
-    static ClientState ask(Admin admin, int broker, List<String> groups, int ids, Findings findings)
+    static ClientState ask(Admin admin, int broker, Collection<GroupListing> groups, int ids, Findings findings)
             throws ExecutionException, InterruptedException {
         int brokers = Math.max(1, admin.describeCluster().nodes().get().size());
         long offsets = 0;
         long entries = 0;
         List<TopicPartition> replicas = List.of();
         try {
-            offsets = offsets(admin, groups);
+            offsets = offsets(admin, groups.stream().map(GroupListing::groupId).toList());
         } catch (ExecutionException fault) {
             findings.unchecked(
                     "the heap for committed offsets: " + findings.reason(Causes.root(fault)),
@@ -54,7 +58,10 @@ record ClientState(long groups, long offsets, long ids, long entries, int logs) 
                     "the heap for producer entries: " + findings.reason(Causes.root(fault)),
                     "check while this broker runs, as a user who may read all topics");
         }
-        return new ClientState(groups.size() / brokers, offsets / brokers, ids / brokers, entries, replicas.size());
+        long joined =
+                groups.stream().filter(group -> !group.isSimpleConsumerGroup()).count();
+        return new ClientState(
+                groups.size() / brokers, joined / brokers, offsets / brokers, ids / brokers, entries, replicas.size());
     }
 
     private static long offsets(Admin admin, List<String> groups) throws ExecutionException, InterruptedException {
@@ -111,7 +118,8 @@ record ClientState(long groups, long offsets, long ids, long entries, int logs) 
         bounds.logs(logs);
         int maxEntries = values.getInt(HeapShare.PRODUCERS.key());
         Map<HeapShare, Estimate> estimates = Map.of(
-                HeapShare.GROUPS, new Estimate(groups * GROUP_BYTES + offsets * OFFSET_BYTES, -1),
+                HeapShare.GROUPS,
+                        new Estimate(groups * GROUP_BYTES + joined * JOINED_BYTES + offsets * OFFSET_BYTES, -1),
                 HeapShare.TRANSACTIONAL_IDS, new Estimate(ids * ID_BYTES, -1),
                 HeapShare.PRODUCERS,
                         new Estimate(entries * ENTRY_BYTES, maxEntries == 0 ? -1 : maxEntries * ENTRY_BYTES));

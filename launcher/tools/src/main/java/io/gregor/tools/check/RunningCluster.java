@@ -6,6 +6,7 @@ import io.gregor.node.internal.config.Settings;
 import io.gregor.shared.fault.Causes;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaException;
@@ -70,9 +72,10 @@ final class RunningCluster {
     private static void clients(Admin admin, @Nullable NodeConfig node, Launch launch, Findings findings)
             throws ExecutionException, InterruptedException {
         Map<GroupType, List<String>> groups = new TreeMap<>();
-        admin.listGroups().all().get().forEach(group -> groups.computeIfAbsent(
-                        group.type().orElse(GroupType.CLASSIC), type -> new ArrayList<>())
-                .add(group.groupId()));
+        Collection<GroupListing> listed = admin.listGroups().all().get();
+        listed.forEach(
+                group -> groups.computeIfAbsent(group.type().orElse(GroupType.CLASSIC), type -> new ArrayList<>())
+                        .add(group.groupId()));
         groups.forEach((type, ids) -> {
             if (type == GroupType.UNKNOWN) {
                 findings.stops(
@@ -95,8 +98,7 @@ final class RunningCluster {
             findings.fine("the cluster shows this user no groups and no transactional producers");
         }
         if (node != null && node.roles().contains(Role.BROKER)) {
-            List<String> names = groups.values().stream().flatMap(List::stream).toList();
-            ClientState.ask(admin, node.nodeId(), names, producers.size(), findings)
+            ClientState.ask(admin, node.nodeId(), listed, producers.size(), findings)
                     .compare(node.values(), launch, findings);
         }
     }

@@ -5,13 +5,15 @@ import org.apache.kafka.coordinator.group.generated.CoordinatorRecordType;
 
 /**
  * What the records of a coordinator take in its heap. Each key is the record's type, a name (the group id or the
- * transactional id), and a rest. Immutable.
+ * transactional id), and a rest. The sizes are those of Kafka's own objects, without the ledger's. Immutable.
  */
 public enum CoordinatorKind {
     /** The records of {@code __consumer_offsets}. */
     GROUPS {
-        private static final int GROUP_BYTES = 1500;
-        private static final int OFFSET_BYTES = 170;
+        private static final int GROUP_BYTES = 550;
+        private static final int JOINED_BYTES = 230;
+        private static final int MODERN_GROUP_BYTES = 950;
+        private static final int OFFSET_BYTES = 78;
         private static final int TOPIC_BYTES = 200;
         private static final int RECORD_BYTES = 300;
         private static final int PARSED_PER_BYTE = 5;
@@ -20,16 +22,24 @@ public enum CoordinatorKind {
 
         @Override
         long nameBytes(int length) {
-            return GROUP_BYTES + 3L * length;
+            return GROUP_BYTES + 2L * length;
         }
 
         @Override
-        long recordBytes(short type, ByteBuffer rest, int valueBytes) {
+        long recordBytes(short type, ByteBuffer rest, int valueBytes, boolean isFirstKey) {
             if (isOffset(type)) {
-                boolean isFirstOfTopic = rest.getInt(rest.limit() - Integer.BYTES) == 0;
+                boolean isFirstOfTopic = isFirstKey || rest.getInt(rest.limit() - Integer.BYTES) == 0;
                 return (long) OFFSET_BYTES + valueBytes + (isFirstOfTopic ? TOPIC_BYTES + rest.remaining() : 0);
             }
-            return RECORD_BYTES + rest.remaining() + (long) valueBytes * parsedPerByte(type);
+            return RECORD_BYTES + headBytes(type) + rest.remaining() + (long) valueBytes * parsedPerByte(type);
+        }
+
+        /** What a group that has had members takes beyond one that has only offsets. */
+        private int headBytes(short type) {
+            if (type == CoordinatorRecordType.GROUP_METADATA.id()) {
+                return JOINED_BYTES;
+            }
+            return isHead(type) ? MODERN_GROUP_BYTES : 0;
         }
 
         /** A record lists a partition in four bytes. The heap has entries in maps for it, or a share state. */
@@ -60,7 +70,7 @@ public enum CoordinatorKind {
 
     /** The records of {@code __transaction_state}. */
     TRANSACTIONS {
-        private static final int ID_BYTES = 350;
+        private static final int ID_BYTES = 150;
         private static final int PARSED_PER_BYTE = 3;
 
         @Override
@@ -69,7 +79,7 @@ public enum CoordinatorKind {
         }
 
         @Override
-        long recordBytes(short type, ByteBuffer rest, int valueBytes) {
+        long recordBytes(short type, ByteBuffer rest, int valueBytes, boolean isFirstKey) {
             return (long) PARSED_PER_BYTE * valueBytes;
         }
 
@@ -87,8 +97,8 @@ public enum CoordinatorKind {
     /** What a name takes while it has any record. */
     abstract long nameBytes(int length);
 
-    /** What the latest record of a key takes. */
-    abstract long recordBytes(short type, ByteBuffer rest, int valueBytes);
+    /** What the latest record of a key takes. The first key is the one with which its name began. */
+    abstract long recordBytes(short type, ByteBuffer rest, int valueBytes, boolean isFirstKey);
 
     /** Whether the record is a committed offset, which stays when its group changes its type. */
     abstract boolean isOffset(short type);

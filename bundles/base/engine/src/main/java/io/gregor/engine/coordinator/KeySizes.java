@@ -1,7 +1,5 @@
 package io.gregor.engine.coordinator;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The size of the latest record of each key of one name. A key takes one {@code long} in an open-addressed table: its
  * hash, a flag and the size. Two keys of one name with the same hash count as one. Owned by the runtime's event of the
@@ -11,22 +9,11 @@ final class KeySizes {
     private static final long LASTING = 1L << 31;
     private static final long SIZE = LASTING - 1;
 
-    private final NameOwners.@Nullable Owner owner;
-
     /** 0 is free. A removed key keeps its slot, with size 0, until the table is rebuilt. */
     private long[] slots = new long[2];
 
     private int used;
     private volatile long bytes;
-
-    KeySizes(NameOwners.@Nullable Owner owner) {
-        this.owner = owner;
-    }
-
-    /** Who has created the name, if that is known. */
-    NameOwners.@Nullable Owner owner() {
-        return owner;
-    }
 
     /** The sum of the sizes. */
     long bytes() {
@@ -52,7 +39,7 @@ final class KeySizes {
             long sum = bytes + now - (before & SIZE);
             bytes = sum;
         }
-        if (before == 0 && ++used * 4 > slots.length * 3) {
+        if (before == 0 && ++used * 8L > slots.length * 7L) {
             rebuild(0);
         }
     }
@@ -67,7 +54,7 @@ final class KeySizes {
         for (long slot : slots) {
             count += isKept(slot, flag) ? 1 : 0;
         }
-        long[] next = new long[Integer.highestOneBit(count + count / 2 + 1) * 2];
+        long[] next = new long[count + count / 2 + 2];
         long sum = 0;
         for (long slot : slots) {
             if (isKept(slot, flag)) {
@@ -85,9 +72,9 @@ final class KeySizes {
     }
 
     private static int find(long[] table, int key) {
-        int at = key & (table.length - 1);
+        int at = Math.floorMod(key, table.length);
         while (table[at] != 0 && key(table[at]) != key) {
-            at = (at + 1) & (table.length - 1);
+            at = (at + 1) % table.length;
         }
         return at;
     }

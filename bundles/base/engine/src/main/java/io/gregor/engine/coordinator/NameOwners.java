@@ -20,31 +20,46 @@ public final class NameOwners {
 
     /** By the hash of the name. A request that fails leaves its claim, so the oldest makes room. */
     @GuardedBy("this")
-    private final Map<Long, String> claims = new LinkedHashMap<>();
+    private final Map<Long, Claim> claims = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private final Map<String, Owner> owners = new HashMap<>();
 
-    /** A client while it has names. Shared: any thread; the lock of {@link NameOwners} guards their number. */
+    private final AtomicLong ownedBytes = new AtomicLong();
+
+    private record Claim(String client, String clientId) {}
+
+    /**
+     * What a client holds. Immutable.
+     *
+     * @param clientId the one with which it has created its latest name
+     */
+    public record Holding(String client, String clientId, long bytes) {}
+
+    /** A client while it has names. Shared: any thread; the lock of {@link NameOwners} guards what is not final. */
     static final class Owner {
         private final String client;
         private final AtomicLong bytes = new AtomicLong();
+        private final AtomicLong ofAll;
+        private String clientId = "";
         private int names;
 
-        private Owner(String client) {
+        private Owner(String client, AtomicLong ofAll) {
             this.client = client;
+            this.ofAll = ofAll;
         }
 
         void add(long change) {
             bytes.addAndGet(change);
+            ofAll.addAndGet(change);
         }
     }
 
     NameOwners() {}
 
     /** Notes who asks for a name that the coordinator does not have. */
-    public synchronized void claim(String name, String client) {
-        claims.put(ShardLedger.hash(name), client);
+    public synchronized void claim(String name, String client, String clientId) {
+        claims.put(ShardLedger.hash(name), new Claim(client, clientId));
         if (claims.size() > MAX_CLAIMS) {
             claims.remove(claims.keySet().iterator().next());
         }
@@ -56,11 +71,16 @@ public final class NameOwners {
         return owner == null ? 0 : owner.bytes.get();
     }
 
+    /** The estimate for all names that have an owner. It takes no lock. */
+    public long bytes() {
+        return ownedBytes.get();
+    }
+
     /** The client that holds most. */
-    public synchronized Optional<String> largest() {
+    public synchronized Optional<Holding> largest() {
         return owners.values().stream()
                 .max(Comparator.comparingLong(owner -> owner.bytes.get()))
-                .map(owner -> owner.client);
+                .map(owner -> new Holding(owner.client, owner.clientId, owner.bytes.get()));
     }
 
     @GuardedBy("this")
@@ -70,11 +90,12 @@ public final class NameOwners {
 
     /** The owner of a name that gets its first record; null if nobody has claimed it. */
     synchronized @Nullable Owner take(Long nameHash) {
-        String client = claims.remove(nameHash);
-        if (client == null) {
+        Claim claim = claims.remove(nameHash);
+        if (claim == null) {
             return null;
         }
-        Owner owner = owners.computeIfAbsent(accountOf(client), Owner::new);
+        Owner owner = owners.computeIfAbsent(accountOf(claim.client()), client -> new Owner(client, ownedBytes));
+        owner.clientId = claim.clientId();
         owner.names++;
         return owner;
     }

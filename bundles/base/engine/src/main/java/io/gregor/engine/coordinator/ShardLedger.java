@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ final class ShardLedger {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
     private final CoordinatorKind kind;
-    private final Map<Long, KeySizes> names = new ConcurrentHashMap<>();
+    private final NameTable names = new NameTable();
 
     /** What the owners have in this partition, so that it can be taken from them when it is unloaded. */
     private final Map<NameOwners.Owner, AtomicLong> owned = new HashMap<>();
@@ -45,10 +44,10 @@ final class ShardLedger {
     /** Takes all names from their owners. */
     void unload() {
         owned.forEach((owner, held) -> owner.add(-held.get()));
-        names.values().forEach(this::release);
+        names.all().forEach(this::release);
     }
 
-    private void release(KeySizes keys) {
+    private void release(NameSizes keys) {
         NameOwners.Owner owner = keys.owner();
         if (owners != null && owner != null) {
             owners.release(owner);
@@ -66,7 +65,7 @@ final class ShardLedger {
 
     /** What the records of a name take; 0 if it has none. */
     long bytesOf(String name) {
-        KeySizes keys = names.get(hash(name));
+        NameSizes keys = names.get(hash(name));
         return keys == null ? 0 : keys.bytes();
     }
 
@@ -81,11 +80,12 @@ final class ShardLedger {
         short type = key.getShort(start);
         int length = key.getShort(start + Short.BYTES);
         int restStart = start + NAME_START + length;
-        Long name = hash(0, key, start + NAME_START, restStart);
-        KeySizes keys = names.get(name);
+        long name = hash(0, key, start + NAME_START, restStart);
+        int rest = (int) hash(type + 1, key, restStart, key.limit());
+        NameSizes keys = names.get(name);
         if (keys == null && valueBytes != TOMBSTONE) {
-            keys = new KeySizes(owners == null ? null : owners.take(name));
-            names.put(name, keys);
+            keys = new NameSizes(name, owners == null ? null : owners.take(name), rest);
+            names.add(keys);
         }
         if (keys == null) {
             return 0;
@@ -94,11 +94,13 @@ final class ShardLedger {
         if (valueBytes == TOMBSTONE && kind.isHead(type)) {
             keys.keepLasting();
         } else {
-            long size = valueBytes == TOMBSTONE ? 0 : kind.recordBytes(type, key.position(restStart), valueBytes);
-            keys.put((int) hash(type + 1, key, restStart, key.limit()), size, kind.isOffset(type) && !isTransactional);
+            long size = valueBytes == TOMBSTONE
+                    ? 0
+                    : kind.recordBytes(type, key.position(restStart), valueBytes, keys.isFirst(rest));
+            keys.put(rest, size, kind.isOffset(type) && !isTransactional);
         }
         if (keys.bytes() == 0) {
-            names.remove(name);
+            names.remove(keys);
             release(keys);
         }
         long change = total(keys, length) - before;
@@ -110,7 +112,7 @@ final class ShardLedger {
         return change;
     }
 
-    private long total(KeySizes keys, int nameLength) {
+    private long total(NameSizes keys, int nameLength) {
         return keys.bytes() == 0 ? 0 : keys.bytes() + kind.nameBytes(nameLength);
     }
 

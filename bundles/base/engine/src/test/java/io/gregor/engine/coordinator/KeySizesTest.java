@@ -13,7 +13,7 @@ class KeySizesTest {
     @Test
     void hasTheSumOfAMapAfterAnyChanges() {
         Random random = new Random(1);
-        KeySizes keys = new KeySizes(null);
+        NameSizes keys = new NameSizes(1, null, 2);
         Map<Integer, Long> sizes = new HashMap<>();
         Set<Integer> lasting = new HashSet<>();
         for (int step = 0; step < 20_000; step++) {

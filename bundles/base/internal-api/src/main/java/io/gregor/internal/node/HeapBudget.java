@@ -32,6 +32,11 @@ public interface HeapBudget extends HeapShares {
         return REFUSING.stream().flatMap(share -> warning(share).stream()).toList();
     }
 
+    /** Whether a part of a share is large enough to be named in a warning. */
+    static boolean isNotable(long part, long whole) {
+        return part > 0 && part >= whole / 100;
+    }
+
     /**
      * The stages of a refusal. Immutable.
      *
@@ -46,7 +51,12 @@ public interface HeapBudget extends HeapShares {
         /** The estimated heap. It takes no lock. */
         long bytes();
 
-        /** The client that is known to hold most, and how much, as printable text. */
+        /** The part of {@link #bytes} that was loaded or replicated, and so has no known client. It takes no lock. */
+        default long inheritedBytes() {
+            return 0;
+        }
+
+        /** The client that is known to hold most, and how much, as printable text, if its part is notable. */
         default Optional<String> largestClient() {
             return Optional.empty();
         }

@@ -76,7 +76,13 @@ public final class CoordinatorRoom implements HeapBudget.Source, AutoCloseable {
     public Optional<String> largestClient() {
         return ledger.owners()
                 .largest()
-                .map(client -> client + " has bytes=" + ledger.owners().bytesOf(client));
+                .filter(most -> HeapBudget.isNotable(most.bytes(), ledger.bytes()))
+                .map(most -> most.client() + " clientId=" + most.clientId() + " has bytes=" + most.bytes());
+    }
+
+    @Override
+    public long inheritedBytes() {
+        return Math.max(0, ledger.bytes() - ledger.owners().bytes());
     }
 
     private long maxBytes() {
@@ -104,7 +110,7 @@ public final class CoordinatorRoom implements HeapBudget.Source, AutoCloseable {
             warning.log(effect, client, name, usedBytes);
             return false;
         }
-        ledger.owners().claim(name, owner);
+        ledger.owners().claim(name, owner, FullShareWarning.shown(client.clientId()));
         return true;
     }
 

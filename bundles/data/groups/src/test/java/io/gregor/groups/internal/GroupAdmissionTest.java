@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -192,9 +193,32 @@ class GroupAdmissionTest {
 
         assertThat(room.largestClient().orElseThrow())
                 .startsWith("principal=User:alice ")
+                .contains(" clientId=")
                 .endsWith("bytes=" + held);
         writer.deregisterListener(LOG, null);
         assertThat(room.largestClient()).isEmpty();
+    }
+
+    @Test
+    void loadedGroupsAreToldApartAndANegligibleClientIsNotNamed() {
+        load(IntStream.range(0, 300).mapToObj(i -> offset("old-" + i, 0, "")).toList());
+        long loaded = ledger.bytes();
+        bounds.apply(withBound(1 << 20));
+
+        assertThat(commit(ALICE, "new")).isEqualTo(Errors.NONE);
+        write(offset("new", 0, ""));
+
+        assertThat(room.inheritedBytes()).isEqualTo(loaded);
+        assertThat(room.largestClient()).isEmpty();
+    }
+
+    @Test
+    void theGroupsThatKafkaCarriesInSeventyPercentOfASmallHeapFit() {
+        var values = FakeNodeConfig.of(Map.of("log.cleaner.dedupe.buffer.size", "4194304"))
+                .values();
+        load(List.of(offset("report-service-00000000", 0, "")));
+
+        assertThat(62_300 * ledger.bytes()).isLessThan(new HeapBounds(values, 128 << 20, true).budgetBytes());
     }
 
     private static AbstractConfig withBound(long bytes) {

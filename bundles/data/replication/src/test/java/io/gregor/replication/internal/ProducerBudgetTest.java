@@ -70,7 +70,8 @@ class ProducerBudgetTest extends ReplicaManagerFixture {
         passTime();
 
         assertThat(fill(CARELESS, ALONE)).isEqualTo(7);
-        assertThat(budget.largestClient()).contains("principal=User:app address=127.0.0.1 has entries=127");
+        assertThat(budget.largestClient())
+                .contains("principal=User:app address=127.0.0.1 clientId=client has entries=127");
         budget.limit(LIMIT + 10);
         assertThat(fill(CARELESS, ALONE)).isEqualTo(3);
     }
@@ -206,6 +207,17 @@ class ProducerBudgetTest extends ReplicaManagerFixture {
         assertThat(budget.getEntries()).isEqualTo(LIMIT);
         assertThat(fill(CARELESS, ALONE)).isEqualTo(10);
         assertThat(addProducer(NEIGHBOUR, ALONE)).isTrue();
+    }
+
+    @Test
+    void entriesOfUnknownClientsAreToldApartAndANegligibleClientIsNotNamed() {
+        bound = new HeapBudget.Bound(1000, 30, 2000);
+        replicate(FollowerLog.grant(broker.partition(FOLLOWED)), 200);
+
+        add(1, STRANGER, ALONE);
+
+        assertThat(budget.inheritedBytes()).isEqualTo(200);
+        assertThat(budget.largestClient()).isEmpty();
     }
 
     @Test

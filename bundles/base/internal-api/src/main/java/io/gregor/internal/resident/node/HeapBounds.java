@@ -7,14 +7,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.storage.internals.log.CleanerConfig;
 
 /**
  * Divides the budget. It stays registered while the node bundle is replaced, because the coordinators would stop
  * with it, outside any pause. Shared: any thread.
  *
- * <p>Three reserves lie beyond the budget. The largest share meets its limit first, and its other clients get the first
- * reserve. The other shares go on through the second, and have the third for their other clients.
+ * <p>Three reserves lie beyond the budget. Each share may grow by one reserve from where it stood when the budget last
+ * had that much left. So the share that has taken the rest meets its limit first, and a steady one goes on. No limit
+ * lies beyond the second reserve, and the third is for the other clients of a share that is at its limit.
  */
 @SuppressWarnings("EnumOrdinal") // an index, as in EnumMap
 public final class HeapBounds implements HeapBudget {
@@ -23,8 +25,13 @@ public final class HeapBounds implements HeapBudget {
     private static final int LEAST_PERCENT = 25;
     private static final int RESERVES_IN_HEAP = 40;
     private static final int RESERVES_IN_KEY = 5;
-    private static final long NODE_BYTES = 20 << 20;
-    private static final long LEAST_FIXED_BYTES = 40 << 20;
+
+    /** A start hides who has grown. It gives each share only this part of a reserve, since a runaway gets it too. */
+    private static final int STARTS_IN_RESERVE = 4;
+
+    /** What Kafka needs without client state, less the metrics, which count as a share. */
+    private static final long NODE_BYTES = 28 << 20;
+
     private static final long LOG_BYTES = 18_000;
 
     /** Of the heap beyond the budget, what a broker can spare for the state of one that has failed. */
@@ -33,8 +40,12 @@ public final class HeapBounds implements HeapBudget {
     /** As in {@code config/alerts.yml}. */
     private static final double WARNING_FILL = 0.6;
 
+    private static final double NEARLY_FULL = 0.99;
+
     private final AtomicReferenceArray<Source> sources = new AtomicReferenceArray<>(SHARES.length);
     private final AtomicLongArray configured = new AtomicLongArray(SHARES.length);
+    private final ShareHistory[] histories = new ShareHistory[SHARES.length];
+    private final Time time;
     private final long heapBytes;
     private final long reserveBytes;
     private volatile long fixedBytes;
@@ -51,10 +62,17 @@ public final class HeapBounds implements HeapBudget {
 
     /** @param hasShortReferences the estimates assume 4 bytes; with 8, objects are up to half as large again */
     public HeapBounds(AbstractConfig values, long maxHeapBytes, boolean hasShortReferences) {
+        this(values, maxHeapBytes, hasShortReferences, Time.SYSTEM);
+    }
+
+    /** With another clock than the system's. */
+    public HeapBounds(AbstractConfig values, long maxHeapBytes, boolean hasShortReferences, Time time) {
+        this.time = time;
         heapBytes = hasShortReferences ? maxHeapBytes : maxHeapBytes / 3 * 2;
         reserveBytes = heapBytes / RESERVES_IN_HEAP;
         for (HeapShare share : SHARES) {
             sources.set(share.ordinal(), new LastSize(0));
+            histories[share.ordinal()] = new ShareHistory(time.hiResClockMs());
         }
         apply(values);
     }
@@ -64,8 +82,7 @@ public final class HeapBounds implements HeapBudget {
         for (HeapShare share : SHARES) {
             configured.set(share.ordinal(), share.configuredBytes(values));
         }
-        fixedBytes = Math.max(
-                LEAST_FIXED_BYTES, NODE_BYTES + values.getLong(CleanerConfig.LOG_CLEANER_DEDUPE_BUFFER_SIZE_PROP));
+        fixedBytes = NODE_BYTES + values.getLong(CleanerConfig.LOG_CLEANER_DEDUPE_BUFFER_SIZE_PROP);
         failsOver = Arrays.stream(SHARES).anyMatch(share -> share.failsOver(values));
     }
 
@@ -136,18 +153,28 @@ public final class HeapBounds implements HeapBudget {
             long reserve = share.isCoordinated() ? ceiling / RESERVES_IN_KEY : 0;
             return new Bound(ceiling - reserve, reserve, ceiling);
         }
-        long limit = Math.min(ceiling, within(share, isLargest(share) ? 0 : 2));
+        long limit = Math.min(within(share, 2), Math.min(ceiling, dueBytes(share)));
         return new Bound(limit, Math.min(reserveBytes, ceiling - limit), ceiling);
     }
 
-    private boolean isLargest(HeapShare share) {
-        long own = used(share);
-        for (HeapShare other : SHARES) {
-            if (other != share && used(other) > own) {
-                return false;
+    /** What the others leave of the budget, or what is assured to the share. Notes where all shares stand. */
+    private long dueBytes(HeapShare share) {
+        long nowMs = time.hiResClockMs();
+        long[] kept = new long[SHARES.length];
+        long free = budgetBytes();
+        for (int at = 0; at < kept.length; at++) {
+            kept[at] = histories[at].keptBytes(sources.get(at).bytes(), nowMs);
+            free -= kept[at];
+        }
+        for (int at = 0; at < kept.length; at++) {
+            if (free >= reserveBytes) {
+                histories[at].assure(kept[at] + reserveBytes);
+            } else {
+                histories[at].assureAtLeast(sources.get(at).inheritedBytes() + reserveBytes / STARTS_IN_RESERVE);
             }
         }
-        return true;
+        long left = Math.max(reserveBytes, kept[share.ordinal()] + free);
+        return Math.max(left, histories[share.ordinal()].assuredBytes());
     }
 
     private boolean isConfigured(HeapShare share) {
@@ -155,7 +182,7 @@ public final class HeapBounds implements HeapBudget {
                 || sources.get(share.ordinal()).configuredBytes() >= 0;
     }
 
-    /** Shares that fill the budget together are each as near to a refusal as their sum is. */
+    /** Shares that fill the budget together are each as near to a refusal as their sum is, short of reaching it. */
     @Override
     public double fill(HeapShare share) {
         long inOtherUnit = sources.get(share.ordinal()).configuredBytes();
@@ -164,7 +191,7 @@ public final class HeapBounds implements HeapBudget {
                 / Math.max(1, inOtherUnit >= 0 ? inOtherUnit : bound(share).limitBytes());
         return isConfigured(share) || used <= largestBytes() / 2
                 ? own
-                : Math.max(own, 1 - (double) freeBytes() / budgetBytes());
+                : Math.max(own, Math.min(NEARLY_FULL, 1 - (double) freeBytes() / budgetBytes()));
     }
 
     @Override
@@ -173,13 +200,16 @@ public final class HeapBounds implements HeapBudget {
         if (fill < WARNING_FILL) {
             return Optional.empty();
         }
+        Source source = sources.get(share.ordinal());
+        long inherited = source.inheritedBytes();
         return Optional.of("the room for " + share.what() + " is "
                 + (fill < 1 ? (int) (fill * 100) + " % full" : "full, so new ones can be refused")
                 + ": usedBytes=" + used(share)
-                + sources.get(share.ordinal())
-                        .largestClient()
-                        .map(client -> "; " + client)
-                        .orElse("")
+                + (HeapBudget.isNotable(inherited, used(share))
+                        ? "; bytes=" + inherited
+                                + " are from before the start or from other brokers, of unknown clients"
+                        : "")
+                + source.largestClient().map(client -> "; " + client).orElse("")
                 + (failsOver && share.isCoordinated() && !couldStandIn()
                         ? "; if one of three brokers stops, the others may run out of heap"
                         : "")

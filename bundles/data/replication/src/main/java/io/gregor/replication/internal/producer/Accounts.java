@@ -16,6 +16,8 @@ final class Accounts {
     /** The name of a shared account. */
     static final String OTHERS = "others";
 
+    private static final int MAX_CLIENT_ID_LENGTH = 100;
+
     private final Account all = new Account("", null);
     private final Account empty = new Account("", null);
     private int size;
@@ -25,6 +27,7 @@ final class Accounts {
         private final String name;
         private final @Nullable Account parent;
         private final Map<String, Account> parts = new HashMap<>();
+        private String clientId = "";
         private long entries;
         private long reserved;
         private @Nullable Account largestPart;
@@ -36,6 +39,15 @@ final class Accounts {
 
         String name() {
             return name;
+        }
+
+        /** The client id of the latest entry of an address. */
+        String clientId() {
+            return clientId;
+        }
+
+        void clientId(String latest) {
+            clientId = latest.substring(0, Math.min(latest.length(), MAX_CLIENT_ID_LENGTH));
         }
 
         long entries() {

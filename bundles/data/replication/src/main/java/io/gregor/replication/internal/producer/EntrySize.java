@@ -14,7 +14,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  */
 public final class EntrySize implements Runnable {
     /** An entry with its owner, without batches. */
-    private static final long EMPTY_BYTES = 245;
+    private static final long EMPTY_BYTES = 250;
 
     private static final long BATCH_BYTES = 40;
 

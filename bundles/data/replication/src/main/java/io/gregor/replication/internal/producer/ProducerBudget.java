@@ -62,6 +62,9 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     /** The last count, plus what clients have added since. Written under the lock. */
     private volatile long total;
 
+    /** Of the last count, the entries that are on no account. Written under the lock. */
+    private volatile long inherited;
+
     @GuardedBy("this")
     private long nextCountMs;
 
@@ -146,6 +149,7 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
         // More owners than that are left only if settle() does not get to run.
         if (accounts.all().entries() < ceiling) {
             Account owner = accounts.add(principal(client), address(client), total >= limit);
+            owner.clientId(String.valueOf(client.clientId()));
             PartitionEntries entries = partitions.get(partition);
             if (entries == null) {
                 entries = new PartitionEntries(accounts, time.hiResClockMs());
@@ -188,6 +192,7 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
         nextCountMs = time.hiResClockMs() + COUNT_INTERVAL_MS;
         Set<UnifiedLog> all = logs.allLogs();
         total = all.stream().mapToLong(UnifiedLog::producerIdCount).sum();
+        inherited = Math.max(0, total - accounts.all().entries());
         heap.logs(all.size());
         followHeap();
         if (total < limit) {
@@ -208,7 +213,7 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     private String describe(RequestContext client) {
         Account own = accounts.find(accounts.find(accounts.all(), principal(client)), address(client));
         String most = getLargestClientEntries() > own.entries()
-                ? "; " + largestClient().orElseThrow()
+                ? largestClient().map(largest -> "; " + largest).orElse("")
                 : "";
         return "principal=" + shown(principal(client)) + " address=" + address(client) + " clientId="
                 + shown(String.valueOf(client.clientId())) + " has entries=" + own.entries() + " of total=" + total
@@ -221,6 +226,11 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     }
 
     @Override
+    public long inheritedBytes() {
+        return inherited * entryBytes.getAsLong();
+    }
+
+    @Override
     public long configuredBytes() {
         int entries = configured;
         return entries == 0 ? -1 : entries * entryBytes.getAsLong();
@@ -230,10 +240,10 @@ public final class ProducerBudget implements ProducerLimit, ProducerLimitMetrics
     public synchronized Optional<String> largestClient() {
         Account principal = accounts.largest(accounts.all());
         Account address = accounts.largest(principal);
-        return address.entries() == 0
-                ? Optional.empty()
-                : Optional.of("principal=" + shown(principal.name()) + " address=" + address.name() + " has entries="
-                        + address.entries());
+        return HeapBudget.isNotable(address.entries(), total)
+                ? Optional.of("principal=" + shown(principal.name()) + " address=" + address.name() + " clientId="
+                        + shown(address.clientId()) + " has entries=" + address.entries())
+                : Optional.empty();
     }
 
     @Override
