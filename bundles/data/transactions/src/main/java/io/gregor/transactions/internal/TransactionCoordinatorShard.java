@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * runtime's event of the partition.
  */
 public final class TransactionCoordinatorShard implements CoordinatorShard<TransactionRecord> {
+    /** The most ids that one write expires. A full heap has no room for the tombstones of all. */
+    static final int EXPIRED_IN_STEP = 5000;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(TransactionCoordinatorShard.class);
 
     private final int partition;
@@ -170,7 +173,9 @@ public final class TransactionCoordinatorShard implements CoordinatorShard<Trans
     CoordinatorResult<Integer, TransactionRecord> expire(long expirationMs, long nowMs) {
         List<TransactionRecord> tombstones = new ArrayList<>();
         states.forEach((id, state) -> {
-            if (state.txnState().isExpirationAllowed() && state.txnLastUpdateTimestamp() <= nowMs - expirationMs) {
+            if (tombstones.size() < EXPIRED_IN_STEP
+                    && state.txnState().isExpirationAllowed()
+                    && state.txnLastUpdateTimestamp() <= nowMs - expirationMs) {
                 tombstones.add(new TransactionRecord(id, null, serverVersion.get()));
             }
         });

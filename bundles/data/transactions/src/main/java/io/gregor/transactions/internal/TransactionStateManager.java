@@ -187,20 +187,22 @@ public final class TransactionStateManager implements Coordinator {
 
     /** Removes the transactional ids that have been unused for {@code expirationMs}. */
     public void expire(long expirationMs) {
-        runtime.activeCoordinators().forEach(partition -> {
-            var unused = write(
-                            "expire-transactional-ids",
-                            partition,
-                            shard -> shard.expire(expirationMs, time.milliseconds()))
-                    .whenComplete((count, fault) -> {
-                        if (fault != null) {
-                            LOGGER.debug(
-                                    "expiring transactional ids failed, will retry: partition={}", partition, fault);
-                        } else if (count > 0) {
-                            LOGGER.info("transactional ids expired: partition={} count={}", partition, count);
+        runtime.activeCoordinators().forEach(partition -> expire(partition, expirationMs));
+    }
+
+    private void expire(TopicPartition partition, long expirationMs) {
+        var unused = write(
+                        "expire-transactional-ids", partition, shard -> shard.expire(expirationMs, time.milliseconds()))
+                .whenComplete((count, fault) -> {
+                    if (fault != null) {
+                        LOGGER.debug("expiring transactional ids failed, will retry: partition={}", partition, fault);
+                    } else if (count > 0) {
+                        LOGGER.info("transactional ids expired: partition={} count={}", partition, count);
+                        if (count == TransactionCoordinatorShard.EXPIRED_IN_STEP) {
+                            expire(partition, expirationMs);
                         }
-                    });
-        });
+                    }
+                });
     }
 
     /**
