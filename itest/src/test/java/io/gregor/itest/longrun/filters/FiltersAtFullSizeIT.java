@@ -178,7 +178,7 @@ class FiltersAtFullSizeIT {
     }
 
     @Test
-    void batchesThatEachUnpackToAnEighthOfTheHeapAreAllStored() {
+    void batchesThatEachUnpackToAnEighthOfTheHeapAreAllStored() throws IOException {
         int producers = 12;
         create("packed", producers, Map.of());
         operator.run("contract:set packed --rule 'value.amount > 0' --mode reject");
