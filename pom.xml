@@ -41,6 +41,7 @@
     <module>bundles/data/share</module>
     <module>bundles/operations/telemetry</module>
     <module>bundles/operations/services</module>
+    <module>bundles/operations/schemas</module>
     <module>bundles/data/broker</module>
     <module>bundles/operations/cluster</module>
     <module>bundles/handlers/handlers-cluster</module>

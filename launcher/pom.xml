@@ -265,6 +265,12 @@
     </dependency>
     <dependency>
       <groupId>io.gregor</groupId>
+      <artifactId>schemas</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
       <artifactId>broker</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

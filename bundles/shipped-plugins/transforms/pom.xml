@@ -36,6 +36,12 @@
       <groupId>io.gregor</groupId>
       <artifactId>testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>schemas</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
 
     <!-- Repacked into the bundle; see bnd.bnd. What is excluded is in the engine, or is not used. -->
     <dependency>
@@ -54,6 +60,31 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
       <version>${kafka.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-json</artifactId>
+      <version>${kafka.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- JsonConverter cannot be loaded without it, although it is told not to use it. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.module</groupId>
+      <artifactId>jackson-module-blackbird</artifactId>
+      <version>2.21.7</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>

@@ -89,7 +89,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>../bundles/shipped-plugins/contracts/target/licenses</directory>
+      <directory>../bundles/operations/schemas/target/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
       <includes>
         <include>*/**/*LICENSE*</include>
@@ -206,6 +206,7 @@
         <include>io.gregor:security-sasl</include>
         <include>io.gregor:quotas</include>
         <include>io.gregor:services</include>
+        <include>io.gregor:schemas</include>
         <include>io.gregor:http</include>
       </includes>
     </dependencySet>

@@ -69,7 +69,7 @@ class MissingClassesTest {
 
     @Test
     void findsAnImportThatOnlyAnEmbeddedLibraryNeeds() {
-        PackagedJar whole = PackagedJar.read(MavenModule.named("contracts").jar());
+        PackagedJar whole = PackagedJar.read(MavenModule.named("schemas").jar());
         Set<String> imports = new HashSet<>(whole.imports());
         imports.remove("com.fasterxml.jackson.annotation");
         PackagedJar broken = new PackagedJar(whole.file(), whole.classes(), imports, whole.exports());

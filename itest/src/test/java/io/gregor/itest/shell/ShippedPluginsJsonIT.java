@@ -17,10 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ShippedPluginsJsonIT {
     private static final Map<String, String> ARGUMENTS = Map.of(
             "cluster:balance", " --dry-run",
+            "contract:set", " json --rule 'value.amount > 1' --dry-run",
             "contract:show", " json",
             "contract:test", " json",
             "node:demote", " 1 --dry-run",
-            "topic:replicas", " json 1 --dry-run");
+            "topic:replicas", " json 1 --dry-run",
+            "transform:set", " json cards --mask amount --dry-run");
 
     @Test
     void everyCommandPrintsItsDocumentedNames(@TempDir Path home) throws Exception {

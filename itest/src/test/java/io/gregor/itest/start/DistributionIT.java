@@ -89,7 +89,7 @@ class DistributionIT {
                 DISTRIBUTION.resolve("tools"),
                 ENGINE_LIBRARIES,
                 PROMETHEUS_LIBRARIES,
-                Path.of("../bundles/shipped-plugins/contracts/target/lib"),
+                Path.of("../bundles/operations/schemas/target/lib"),
                 Path.of("../bundles/shipped-plugins/transforms/target/lib"),
                 PLUGINS_LIBRARIES,
                 Path.of("../bundles/operations/shell/target/lib"))) {

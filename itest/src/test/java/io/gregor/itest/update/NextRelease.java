@@ -46,6 +46,7 @@ public record NextRelease(Path directory, String version) {
             "http",
             "prometheus",
             "quotas",
+            "schemas",
             "services",
             "shell",
             "telemetry");

@@ -2,155 +2,111 @@ package io.gregor.contracts;
 
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.WrittenRecords;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.TypedBatch;
+import io.gregor.api.schemas.UndecidedException;
 import io.gregor.contracts.Contracts.Verdict;
-import io.gregor.contracts.format.Budget;
-import io.gregor.contracts.format.CompiledSchema;
-import io.gregor.contracts.format.Violation;
-import io.gregor.contracts.registry.SchemaId;
-import io.gregor.rules.Names;
 import io.gregor.rules.Tally;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one batch, and pauses at a record whose schema must be fetched. Handed from thread to thread with the request. */
+/** Checks one batch, once its schemas are there. Handed from thread to thread with the request. */
 final class BatchCheck {
-    static final Duration WAIT = Duration.ofSeconds(20);
-
-    /** Below the look-ups of a subject, so that a batch of invented ids gets its verdict. */
-    private static final int MAX_SCHEMAS = 30;
-
     private final WrittenRecords records;
-    private final Contract contract;
+    private final Mode mode;
     private final Contracts contracts;
     private final DeadLetters deadLetters;
-    private final String principal;
-    private final Iterator<FilteredRecord> unseen;
-    private final Budget budget = new Budget();
-    private final Map<SchemaId, CompletableFuture<CompiledSchema>> schemas = new HashMap<>();
-    private final Map<FilteredRecord, Violation> bad = new LinkedHashMap<>();
+    private final TypedBatch batch;
+    private final Map<FilteredRecord, BadRecordException> bad = new LinkedHashMap<>();
     private int passed;
     private int unchecked;
     private @Nullable String failure;
 
-    /** Ends the check of a record whose schema is not at hand. */
-    private static final class Pending extends RuntimeException {
-        private static final long serialVersionUID = 1;
+    BatchCheck(WrittenRecords records, Contract contract, Contracts contracts, DeadLetters deadLetters) {
+        this.records = records;
+        this.mode = contract.mode();
+        this.contracts = contracts;
+        this.deadLetters = deadLetters;
+        this.batch = contracts.typed.open(
+                contract.reading(), topic(), records.context().principal(), records);
+    }
 
-        /** Null if the batch has too many. */
-        private final transient @Nullable CompletableFuture<CompiledSchema> schema;
+    private String topic() {
+        return records.partition().topic();
+    }
 
-        Pending(@Nullable CompletableFuture<CompiledSchema> schema) {
-            super(null, null, false, false);
-            this.schema = schema;
+    /** A contract that observes holds up no producer. */
+    void begin() {
+        if (mode == Mode.OBSERVE || batch.ready().toCompletableFuture().isDone()) {
+            run();
+        } else {
+            records.suspend(batch.ready(), TypedBatch.WAIT, ready -> run());
         }
     }
 
-    BatchCheck(WrittenRecords records, Contract contract, Contracts contracts, DeadLetters deadLetters) {
-        this.records = records;
-        this.contract = contract;
-        this.contracts = contracts;
-        this.deadLetters = deadLetters;
-        this.principal = Names.principal(records.context());
-        this.unseen = records.iterator();
-    }
-
-    void proceed() {
-        while (unseen.hasNext()) {
-            if (!check(unseen.next())) {
-                return;
+    private void run() {
+        for (FilteredRecord record : records) {
+            try {
+                batch.typed(record).check();
+                passed++;
+            } catch (BadRecordException violation) {
+                bad.put(record, violation);
+            } catch (RuntimeException | LinkageError | StackOverflowError fault) {
+                if (mode != Mode.OBSERVE) {
+                    refuse(record, fault);
+                    return;
+                }
+                unchecked++;
+                // Another message could quote the record.
+                failure = fault instanceof UndecidedException
+                        ? fault.getMessage()
+                        : "the check failed with " + fault.getClass().getName();
             }
         }
         count();
-        if (bad.isEmpty() || contract.mode() == Mode.OBSERVE) {
+        if (bad.isEmpty() || mode == Mode.OBSERVE) {
             return;
         }
-        if (contract.mode() == Mode.DEAD_LETTER && !records.isTransactional()) {
+        if (mode == Mode.DEAD_LETTER && !records.isTransactional()) {
             deadLetters.divert(records, bad, this::reject);
         } else {
             reject("");
         }
     }
 
-    /** Returns whether to go on with the next record. */
-    private boolean check(FilteredRecord record) {
-        if (!budget.nextRecord()) {
-            return putOff(record, null);
+    /** The record may be good, so it never becomes a dead letter. */
+    private void refuse(FilteredRecord record, Throwable fault) {
+        if (!(fault instanceof UndecidedException undecided)) {
+            throw new IllegalStateException("the check has failed", fault);
         }
-        try {
-            Violation violation = contract.check(
-                    new Contract.Content(record.key(), record.value(), record::headers, principal),
-                    this::schema,
-                    budget);
-            if (violation == null) {
-                passed++;
-            } else {
-                bad.put(record, violation);
-            }
-            return true;
-        } catch (Pending pending) {
-            return putOff(record, pending.schema);
-        } catch (RuntimeException | LinkageError | StackOverflowError fault) {
-            if (contract.mode() != Mode.OBSERVE) {
-                throw fault;
-            }
-            failure = fault.getClass().getName(); // its message could quote the record
-            return putOff(record, null);
+        String reason = "the contract of " + topic() + " cannot be checked: " + undecided.getMessage();
+        switch (undecided.why()) {
+            case BATCH_TOO_LARGE -> records.refuse(Errors.MESSAGE_TOO_LARGE, reason + "; send smaller batches");
+            case UNAVAILABLE -> records.refuse(Errors.NOT_ENOUGH_REPLICAS, reason);
+            default -> records.refuse(record, reason);
         }
-    }
-
-    private CompiledSchema schema(SchemaId id) {
-        CompletableFuture<CompiledSchema> schema =
-                schemas.size() < MAX_SCHEMAS ? schemas.computeIfAbsent(id, contracts::schema) : schemas.get(id);
-        if (schema == null || !schema.isDone() || schema.isCompletedExceptionally()) {
-            throw new Pending(schema);
-        }
-        return schema.join();
-    }
-
-    private boolean putOff(FilteredRecord record, @Nullable CompletableFuture<CompiledSchema> until) {
-        if (contract.mode() == Mode.OBSERVE) {
-            unchecked++;
-            return true;
-        }
-        if (until == null) {
-            records.refuse(
-                    Errors.MESSAGE_TOO_LARGE,
-                    "the batch takes too much work, or names more than " + MAX_SCHEMAS
-                            + " schemas; send smaller batches");
-        } else {
-            records.suspend(until, WAIT, found -> {
-                if (check(record)) {
-                    proceed();
-                }
-            });
-        }
-        return false;
+        contracts.countsOf(records).example(String.valueOf(undecided.getMessage()));
+        contracts.refused(topic(), undecided);
     }
 
     private void count() {
-        String topic = records.partition().topic();
-        Tally.Counts<Verdict> client =
-                contracts.tally().own().of(topic, principal, records.context().clientId());
-        contracts.count(client, topic, Verdict.PASSED, passed);
-        contracts.count(client, topic, Verdict.VIOLATING, bad.size());
-        contracts.count(client, topic, Verdict.UNCHECKED, unchecked);
+        Tally.Counts<Verdict> client = contracts.countsOf(records);
+        contracts.count(client, topic(), Verdict.PASSED, passed);
+        contracts.count(client, topic(), Verdict.VIOLATING, bad.size());
+        contracts.count(client, topic(), Verdict.UNCHECKED, unchecked);
         if (!bad.isEmpty()) {
             client.example(bad.values().iterator().next().reason());
         } else if (failure != null) {
-            client.example("the check failed with " + failure);
+            client.example(failure);
         }
     }
 
     private void reject(String remark) {
         bad.forEach((record, violation) -> records.refuse(
                 record,
-                "record " + record.offset() + " breaks the contract of "
-                        + records.partition().topic() + ": " + violation.getMessage() + remark));
+                "record " + record.offset() + " breaks the contract of " + topic() + ": " + violation.getMessage()
+                        + remark));
     }
 }

@@ -1,90 +1,40 @@
 package io.gregor.contracts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.gregor.contracts.format.Budget;
-import io.gregor.contracts.format.CompiledSchema;
-import io.gregor.contracts.format.Violation;
-import io.gregor.contracts.registry.SchemaId;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import io.gregor.api.schemas.FieldPath.Part;
+import io.gregor.api.schemas.Layout;
+import io.gregor.api.schemas.Reading;
+import io.gregor.shared.layout.LayoutKeys;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
-/** The compiled schemas and rules of a topic. Immutable. */
-record Contract(Mode mode, Part key, Part value, List<Rule> rules) {
-    /** Takes up to seconds at the first use of a library. Throws an IllegalArgumentException for the user. */
+/** What a topic's settings demand of its records. Immutable. */
+record Contract(Mode mode, Reading reading) {
+    /** Throws an IllegalArgumentException for the user. It compiles nothing. */
     static Contract of(AbstractConfig settings) {
-        List<Rule> rules = new ArrayList<>();
-        ContractKeys.rules(settings).forEach(text -> rules.add(new Rule(rules.size() + 1, text)));
+        Reading reading = Reading.of(LayoutKeys.KEY.read(settings), LayoutKeys.VALUE.read(settings))
+                .withConditions(ContractKeys.rules(settings));
         return new Contract(
                 ContractKeys.mode(settings),
-                Part.of(ContractKeys.KEY, settings, rules),
-                Part.of(ContractKeys.VALUE, settings, rules),
-                List.copyOf(rules));
+                settings.getInt(ContractKeys.VERSION) == 1 ? reading.withoutPresence() : reading);
     }
 
-    /** The log does not know who has written a record. */
-    Contract withoutPrincipal() {
-        return new Contract(
-                mode,
-                key,
-                value,
-                rules.stream()
-                        .filter(rule -> rule.wants(Rule.PRINCIPAL).isNothing())
-                        .toList());
+    Layout layout(Part part) {
+        return part == Part.KEY ? reading.key() : reading.value();
     }
 
-    /** What is checked of a record. The buffers are consumed. */
-    record Content(
-            @Nullable ByteBuffer key, @Nullable ByteBuffer value, Supplier<List<Header>> headers, String principal) {}
-
-    /** Null if the record passes, as a tombstone does. Throws what {@code schemas} throws. */
+    /** Where the schema of a part comes from, in a few words; null if it has none. */
     @Nullable
-    Violation check(Content record, Function<SchemaId, CompiledSchema> schemas, Budget budget) {
-        if (record.value() == null) {
-            return null;
-        }
-        try {
-            JsonNode keyFields = key.read(record.key(), record.headers(), schemas, budget);
-            JsonNode valueFields = value.read(record.value(), record.headers(), schemas, budget);
-            if (!rules.isEmpty()) {
-                checkRules(record, Rule.valueOf(keyFields), Rule.valueOf(valueFields), budget);
-            }
-            return null;
-        } catch (Violation violation) {
-            return violation;
-        }
+    String schema(Part part) {
+        Layout layout = layout(part);
+        return switch (layout.kind()) {
+            case DETECTED -> null;
+            case SUBJECTS -> "subject " + String.join(",", layout.subjects());
+            default -> LayoutKeys.word(layout.kind()) + " schema";
+        };
     }
 
-    private void checkRules(Content record, Object keyFields, Object valueFields, Budget budget) {
-        for (Rule rule : rules) {
-            rule.check(
-                    name -> switch (name) {
-                        case ContractKeys.KEY -> Optional.of(keyFields);
-                        case ContractKeys.VALUE -> Optional.of(valueFields);
-                        case Rule.HEADERS -> Optional.of(texts(record.headers().get(), budget));
-                        case Rule.PRINCIPAL -> Optional.of(record.principal());
-                        default -> Optional.empty();
-                    },
-                    budget);
-        }
-    }
-
-    private static Map<String, String> texts(List<Header> headers, Budget budget) {
-        Map<String, String> texts = new HashMap<>();
-        for (Header header : headers) {
-            String text = header.value() == null ? "" : Utils.utf8(header.value());
-            budget.spend(1 + text.length() / 64L);
-            texts.put(header.key(), text);
-        }
-        return texts;
+    /** The log does not know who has written a record, so such rules cannot be tried on it. */
+    boolean readsPrincipal() {
+        return reading.conditions().stream().anyMatch(rule -> rule.matches(".*((?<![\\w.])principal\\b|\\{user}).*"));
     }
 }

@@ -3,6 +3,7 @@ package io.gregor.contracts;
 import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.Topics;
+import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.shell.CommandCall;
 import io.gregor.api.shell.CommandProvider;
 import io.gregor.api.shell.Panel;
@@ -10,6 +11,8 @@ import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.contracts.Contracts.Verdict;
+import io.gregor.rules.RecentRecords;
+import io.gregor.rules.RuleReport;
 import io.gregor.rules.Tally;
 import io.gregor.rules.TopicArgument;
 import io.gregor.rules.Words;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
@@ -72,7 +76,8 @@ public final class ContractCommands implements CommandProvider {
 
     @ShellCommand(
             name = "contract:set",
-            help = "gives a topic a contract, or changes it; the parts that you do not name stay as they are",
+            help =
+                    "tries a contract on a topic's recent records, and sets it; the parts that you do not name stay as they are",
             example = "contract:set orders --json-schema /etc/order.json --rule 'value.amount > 0' --mode reject",
             console = Access.LOGIN,
             arguments = {
@@ -81,6 +86,7 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.RULE,
                 ContractOptions.SUBJECT,
                 ContractOptions.JSON_SCHEMA,
+                ContractOptions.ENVELOPE,
                 ContractOptions.AVRO,
                 ContractOptions.PROTOBUF,
                 ContractOptions.MESSAGE,
@@ -88,28 +94,59 @@ public final class ContractCommands implements CommandProvider {
                 "[--dead-letter-topic NAME]: the topic for bad records, which is created if it is missing;"
                         + " default: TOPIC.dead-letters",
                 "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka",
-                DRY_RUN
+                "[--dry-run]: only tries the contract, and shows records that break it"
             })
-    public String set(CommandCall call) throws InterruptedException, ExecutionException {
-        String topic = topic(call, AclOperation.ALTER_CONFIGS).name();
-        Map<String, @Nullable String> changes = ContractOptions.changes(call);
-        AbstractConfig settings = ContractOptions.applied(stored(topic), changes);
-        Contract contract = contracts.compiled(settings).get();
-        Part part = call.has("--key") ? contract.key() : contract.value();
-        if (call.has("--subject")
-                && part.isRequired()
-                && contracts.client().latest(part.subject()).get().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "subject=" + part.subject() + " is not in the registry; register a schema for it first");
-        }
+    @JsonNames("message replaces tried violating unchecked warnings{warning} examples{partition offset reason value}")
+    public Map<String, Object> set(CommandCall call) throws InterruptedException, ExecutionException {
+        ClusterMetadata.Topic topic = topic(call, AclOperation.ALTER_CONFIGS);
+        String name = topic.name();
+        Map<String, @Nullable String> changes = ContractOptions.changes(call, contracts.typed);
+        AbstractConfig settings = ContractOptions.applied(storedTexts(name), changes);
+        Contract contract = Contract.of(settings);
+        RuleReport report = new ContractTrial(contract, contracts.typed, name, RecentRecords.of(call, topic, topics))
+                .run(call, stored(name).flatMap(ContractCommands::readable));
         Map<String, String> force = call.has("--force") ? Map.of("gregor.force", "true") : Map.of();
         changes.putAll(force);
-        changes.put(ContractKeys.MODE, Words.of(contract.mode()));
-        String target = ContractKeys.deadLetterTopic(topic, settings);
+        String target = ContractKeys.deadLetterTopic(name, settings);
         if (contract.mode() == Mode.DEAD_LETTER && metadata.topic(target).isEmpty()) {
-            createForLetters(call, topic, target, force);
+            createForLetters(call, name, target, force);
         }
-        return "mode=" + Words.of(contract.mode()) + ": " + call.changeTopic(topic, changes);
+        return report.result("mode=" + Words.of(contract.mode()) + ": " + store(call, name, changes, report));
+    }
+
+    /** A broker with the plugin of 0.2 refuses the version. It gets the rules without it, and refuses those that it cannot run. */
+    private static String store(
+            CommandCall call, String topic, Map<String, @Nullable String> changes, RuleReport report) {
+        try {
+            return store(call, topic, changes);
+        } catch (IllegalArgumentException refused) {
+            if (!String.valueOf(refused.getMessage()).contains(ContractKeys.VERSION + " is unknown")) {
+                throw refused;
+            }
+            changes.put(ContractKeys.VERSION, null);
+            report.warn(
+                    "a broker has an older plugin, so the rules are stored in version 1, in which has() is true of an unset"
+                            + " field of Avro or proto3; run plugin:enable contracts --cluster, and set them again");
+            return store(call, topic, changes);
+        }
+    }
+
+    private static String store(CommandCall call, String topic, Map<String, @Nullable String> changes) {
+        return call.changeTopic(topic, ContractKeys.DEFINITION, stored -> {
+            Map<String, @Nullable String> all = new TreeMap<>(changes);
+            all.put(ContractKeys.MODE, ContractOptions.applied(stored, changes).getString(ContractKeys.MODE));
+            all.entrySet().removeIf(change -> change.getValue() == null && !stored.containsKey(change.getKey()));
+            return all;
+        });
+    }
+
+    /** A contract that cannot be read must not keep a command from replacing it. */
+    private static Optional<Contract> readable(AbstractConfig settings) {
+        try {
+            return Optional.of(Contract.of(settings));
+        } catch (IllegalArgumentException wrong) {
+            return Optional.empty();
+        }
     }
 
     /** It has the replicas of its source, and room for a record that was compressed. */
@@ -176,8 +213,8 @@ public final class ContractCommands implements CommandProvider {
                     .ifPresent(settings -> rows.add(
                             topic,
                             settings.getString(ContractKeys.MODE),
-                            schema(ContractKeys.KEY, settings),
-                            schema(ContractKeys.VALUE, settings),
+                            schema(Part.KEY, settings),
+                            schema(Part.VALUE, settings),
                             ContractKeys.rules(settings),
                             sum(own, Verdict.PASSED),
                             sum(own, Verdict.VIOLATING),
@@ -205,7 +242,7 @@ public final class ContractCommands implements CommandProvider {
             readOnly = true,
             console = Access.LOGIN,
             arguments = TOPIC)
-    @JsonNames("topic mode key value rules deadLetters clients{topic principal clientId passed violating"
+    @JsonNames("topic mode key value rules version deadLetters clients{topic principal clientId passed violating"
             + " lastAtMs example}")
     public Map<String, @Nullable Object> show(CommandCall call) {
         String topic = topic(call, AclOperation.DESCRIBE_CONFIGS).name();
@@ -213,8 +250,9 @@ public final class ContractCommands implements CommandProvider {
         Map<String, @Nullable Object> shown = new LinkedHashMap<>();
         shown.put("topic", topic);
         shown.put("mode", settings.getString(ContractKeys.MODE));
-        Stream.of(ContractKeys.KEY, ContractKeys.VALUE).forEach(part -> shown.put(part, schema(part, settings)));
+        Stream.of(Part.KEY, Part.VALUE).forEach(part -> shown.put(part.word(), schema(part, settings)));
         shown.put("rules", ContractKeys.rules(settings));
+        shown.put("version", settings.getInt(ContractKeys.VERSION));
         shown.put(
                 "deadLetters",
                 ContractKeys.mode(settings) == Mode.DEAD_LETTER ? ContractKeys.deadLetterTopic(topic, settings) : null);
@@ -233,6 +271,7 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.RULE,
                 ContractOptions.SUBJECT,
                 ContractOptions.JSON_SCHEMA,
+                ContractOptions.ENVELOPE,
                 ContractOptions.AVRO,
                 ContractOptions.PROTOBUF,
                 ContractOptions.MESSAGE,
@@ -243,13 +282,12 @@ public final class ContractCommands implements CommandProvider {
     public Map<String, Object> test(CommandCall call) throws InterruptedException, ExecutionException {
         ClusterMetadata.Topic topic = topic(call, AclOperation.DESCRIBE_CONFIGS);
         call.require(AclOperation.READ, ResourceType.TOPIC, topic.name());
-        Map<String, @Nullable String> changes = ContractOptions.changes(call);
+        Map<String, @Nullable String> changes = ContractOptions.changes(call, contracts.typed);
         if (!changes.isEmpty()) {
             call.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic.name());
         }
-        Contract contract = contracts
-                .compiled(ContractOptions.applied(stored(topic.name()), changes))
-                .get();
+        Contract contract = Contract.of(ContractOptions.applied(storedTexts(topic.name()), changes));
+        contracts.typed.compile(contract.reading());
         Map<TopicPartition, Long> starts = offsets(topic, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = offsets(topic, OffsetSpec.latest());
         call.option("--last").ifPresent(last -> {
@@ -295,14 +333,12 @@ public final class ContractCommands implements CommandProvider {
         return rows.stream().mapToLong(row -> row.count(verdict)).sum();
     }
 
-    private static @Nullable String schema(String part, AbstractConfig settings) {
-        String subject = settings.getString(ContractKeys.of(part, "subject"));
-        if (!subject.isEmpty()) {
-            return "subject " + subject;
-        }
-        return settings.getString(ContractKeys.of(part, "schema")).isEmpty()
-                ? null
-                : settings.getString(ContractKeys.of(part, "format")) + " schema";
+    private static @Nullable String schema(Part part, AbstractConfig settings) {
+        return readable(settings).map(contract -> contract.schema(part)).orElse(null);
+    }
+
+    private Map<String, String> storedTexts(String topic) {
+        return stored(topic).map(AbstractConfig::originalsStrings).orElse(Map.of());
     }
 
     private ClusterMetadata.Topic topic(CommandCall call, AclOperation needed) {

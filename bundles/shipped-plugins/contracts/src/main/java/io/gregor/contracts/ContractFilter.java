@@ -7,29 +7,27 @@ import io.gregor.api.records.FiltersRecords;
 import io.gregor.api.records.RecordDecoder;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.api.records.WrittenRecords;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.FieldPath.Part;
+import io.gregor.api.schemas.TypedBatch;
 import io.gregor.contracts.Contracts.Verdict;
-import io.gregor.contracts.format.Budget;
-import io.gregor.contracts.format.Violation;
-import io.gregor.rules.Names;
+import io.gregor.rules.CopiedRecord;
 import io.gregor.rules.Tally;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Checks the records that producers send, and the contracts that operators set. A {@link Budget} bounds its work, so the
+ * Checks the records that producers send, and the contracts that operators set. A {@link TypedBatch} bounds its work, so the
  * node's own budgets are wide: one producer's heavy batches must not disable it for all. Shared: any thread.
  */
 @Component
@@ -54,43 +52,18 @@ public final class ContractFilter implements RecordFilter, TopicSettings, Record
 
     @Override
     public void filterWrite(WrittenRecords records) {
-        CompletableFuture<Contract> compiled = contracts.compiled(records.settings());
-        if (compiled.isDone() && !compiled.isCompletedExceptionally()) {
-            new BatchCheck(records, compiled.join(), contracts, deadLetters).proceed();
-        } else if (ContractKeys.mode(records.settings()) != Mode.OBSERVE) {
-            records.suspend(
-                    compiled, BatchCheck.WAIT, contract -> new BatchCheck(records, contract, contracts, deadLetters)
-                            .proceed());
-        } else if (compiled.isDone()) {
-            countUnchecked(records, Utils.toList(records).size());
-        } else {
-            records.suspend(
-                    compiled.handle((contract, fault) -> Optional.ofNullable(contract))
-                            .completeOnTimeout(Optional.empty(), BatchCheck.WAIT.toMillis() / 2, TimeUnit.MILLISECONDS),
-                    BatchCheck.WAIT,
-                    found -> found.ifPresentOrElse(
-                            contract -> new BatchCheck(records, contract, contracts, deadLetters).proceed(),
-                            () -> countUnchecked(records, Utils.toList(records).size())));
-        }
+        new BatchCheck(records, contracts.of(records.settings()), contracts, deadLetters).begin();
     }
 
     @Override
     public boolean passesUnread(WrittenRecords batch, int count) {
         boolean observes = ContractKeys.mode(batch.settings()) == Mode.OBSERVE;
         if (observes) {
-            countUnchecked(batch, count);
+            Tally.Counts<Verdict> client = contracts.countsOf(batch);
+            contracts.count(client, batch.partition().topic(), Verdict.UNCHECKED, count);
+            client.example("a batch of " + count + " records could not be checked");
         }
         return observes;
-    }
-
-    private void countUnchecked(WrittenRecords records, int count) {
-        String topic = records.partition().topic();
-        Tally.Counts<Verdict> client = contracts
-                .tally()
-                .own()
-                .of(topic, Names.principal(records.context()), records.context().clientId());
-        contracts.count(client, topic, Verdict.UNCHECKED, count);
-        client.example("a batch of " + count + " records could not be checked");
     }
 
     @Override
@@ -101,29 +74,35 @@ public final class ContractFilter implements RecordFilter, TopicSettings, Record
     @Override
     public void checkTopic(String topic, AbstractConfig proposed) {
         try {
-            if (contracts.compiled(proposed).join().mode() == Mode.DEAD_LETTER) {
+            Contract contract = contracts.of(proposed);
+            contracts.typed.compile(contract.reading());
+            if (contract.mode() == Mode.DEAD_LETTER) {
                 deadLetters.check(topic, proposed);
             }
-        } catch (CompletionException wrong) {
-            throw new ConfigException(Errors.maybeUnwrapException(wrong).getMessage());
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigException(wrong.getMessage());
         }
     }
 
     @Override
     public Optional<String> decode(String topic, boolean isKey, ByteBuffer bytes, List<Header> headers) {
+        Part part = isKey ? Part.KEY : Part.VALUE;
+        String source = DeadLetterGuard.source(metadata, topic).orElse(topic);
+        Contract contract = metadata.settings(source, ContractKeys.DEFINITION)
+                .map(contracts::of)
+                .orElse(null);
+        if (contract == null || contract.schema(part) == null) {
+            return Optional.empty();
+        }
+        byte[] content = Utils.toArray(bytes);
+        CopiedRecord record =
+                new CopiedRecord(new ConsumerRecord<>(topic, 0, 0, isKey ? content : null, isKey ? null : content));
+        record.replaceHeaders(headers);
+        TypedBatch batch = contracts.typed.open(contract.reading(), source, null, List.of(record));
+        batch.ready().toCompletableFuture().join();
         try {
-            return metadata.settings(DeadLetterGuard.source(metadata, topic).orElse(topic), ContractKeys.DEFINITION)
-                    .map(settings -> contracts.compiled(settings).join())
-                    .map(contract -> isKey ? contract.key() : contract.value())
-                    .filter(Part::isRequired)
-                    .map(part -> part.whole()
-                            .read(
-                                    bytes,
-                                    () -> headers,
-                                    id -> contracts.schema(id).join(),
-                                    new Budget())
-                            .toString());
-        } catch (Violation unreadable) {
+            return Optional.of(batch.typed(record).json(part));
+        } catch (BadRecordException unreadable) {
             return Optional.empty();
         }
     }

@@ -1,29 +1,51 @@
 package io.gregor.contracts;
 
-import io.gregor.contracts.format.Format;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.LayoutKeys;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** A contract as settings of its topic. Immutable. */
+/** A contract as settings of its topic. {@link LayoutKeys} has those of its schemas. Immutable. */
 final class ContractKeys {
     static final String FILTER = "contracts";
-    static final String PREFIX = "filter." + FILTER + ".";
+    static final String PREFIX = LayoutKeys.PREFIX;
     static final String MODE = PREFIX + "mode";
     static final String RULES = PREFIX + "rules";
+    static final String VERSION = PREFIX + "version";
     static final String DEAD_LETTER_TOPIC = PREFIX + "dead.letter.topic";
-    static final String KEY = "key";
-    static final String VALUE = "value";
-    static final ConfigDef DEFINITION = define();
+    static final int NEWEST_VERSION = 2;
+
+    static final ConfigDef DEFINITION = LayoutKeys.addTo(new ConfigDef()
+            .define(
+                    MODE,
+                    ConfigDef.Type.STRING,
+                    "observe",
+                    ConfigDef.ValidString.in(Words.all(Mode.class).toArray(String[]::new)),
+                    Importance.HIGH,
+                    "observe, reject or dead-letter.")
+            .define(
+                    RULES,
+                    ConfigDef.Type.STRING,
+                    "",
+                    Importance.HIGH,
+                    "Expressions in CEL over key, value, headers, timestamp, now and principal, one on each line.")
+            .define(
+                    VERSION,
+                    ConfigDef.Type.INT,
+                    1,
+                    ConfigDef.Range.between(1, NEWEST_VERSION),
+                    Importance.LOW,
+                    "With 2, rules tell set fields from unset ones as Avro and Protobuf do; contract:set writes it.")
+            .define(
+                    DEAD_LETTER_TOPIC,
+                    ConfigDef.Type.STRING,
+                    "",
+                    Importance.LOW,
+                    "Where bad records go; by default TOPIC.dead-letters."));
 
     private ContractKeys() {}
-
-    /** The key of {@code format}, {@code schema}, {@code message} or {@code subject} for the records' key or value. */
-    static String of(String part, String name) {
-        return PREFIX + part + "." + name;
-    }
 
     static Mode mode(AbstractConfig settings) {
         return Words.parse(Mode.class, "mode", settings.getString(MODE));
@@ -37,57 +59,5 @@ final class ContractKeys {
         return settings.getString(DEAD_LETTER_TOPIC).isEmpty()
                 ? topic + ".dead-letters"
                 : settings.getString(DEAD_LETTER_TOPIC);
-    }
-
-    private static ConfigDef define() {
-        ConfigDef keys = new ConfigDef()
-                .define(
-                        MODE,
-                        ConfigDef.Type.STRING,
-                        "observe",
-                        ConfigDef.ValidString.in(Words.all(Mode.class).toArray(String[]::new)),
-                        Importance.HIGH,
-                        "observe, reject or dead-letter.")
-                .define(
-                        RULES,
-                        ConfigDef.Type.STRING,
-                        "",
-                        Importance.HIGH,
-                        "Expressions in CEL over key, value, headers and principal, one on each line.")
-                .define(
-                        DEAD_LETTER_TOPIC,
-                        ConfigDef.Type.STRING,
-                        "",
-                        Importance.LOW,
-                        "Where bad records go; by default TOPIC.dead-letters.");
-        for (String part : List.of(KEY, VALUE)) {
-            keys.define(
-                            of(part, "format"),
-                            ConfigDef.Type.STRING,
-                            "json",
-                            ConfigDef.ValidString.in(Words.all(Format.class).toArray(String[]::new)),
-                            Importance.HIGH,
-                            "The language of the schema: json, avro or protobuf.")
-                    .define(
-                            of(part, "schema"),
-                            ConfigDef.Type.STRING,
-                            "",
-                            Importance.HIGH,
-                            "The text of the schema of each " + part + ".")
-                    .define(
-                            of(part, "message"),
-                            ConfigDef.Type.STRING,
-                            "",
-                            Importance.LOW,
-                            "The message in a schema of Protobuf; by default its first.")
-                    .define(
-                            of(part, "subject"),
-                            ConfigDef.Type.STRING,
-                            "",
-                            Importance.HIGH,
-                            "Instead of a schema: the subject in the registry of which each " + part
-                                    + " names a version.");
-        }
-        return keys;
     }
 }

@@ -1,9 +1,13 @@
 package io.gregor.contracts;
 
+import static java.util.Objects.requireNonNull;
+
+import io.gregor.api.schemas.Layout;
+import io.gregor.api.schemas.Reading;
+import io.gregor.api.schemas.TypedRecords;
 import io.gregor.api.shell.CommandCall;
-import io.gregor.contracts.format.Format;
-import io.gregor.rules.TextFile;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.LayoutKeys;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -13,55 +17,36 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the options of {@code contract:set} and {@code contract:test} into settings. What is not named stays. Immutable. */
 final class ContractOptions {
-    static final String JSON_SCHEMA =
-            "[--json-schema FILE]: a JSON Schema for values, with its absolute path on this node";
+    static final String JSON_SCHEMA = "[--json-schema FILE]: a JSON Schema, for values without a schema id";
+    static final String ENVELOPE = "[--envelope]: each value must be an envelope of Connect's JsonConverter, and"
+            + " --json-schema describes its payload";
     static final String AVRO = "[--avro FILE]: an Avro schema, for values without a schema id";
     static final String PROTOBUF = "[--protobuf FILE]: a Protobuf schema, for values without a schema id";
-    static final String MESSAGE = "[--message NAME]: the message type in the Protobuf schema; default: the first";
+    static final String MESSAGE =
+            "[--message NAME]: the Protobuf message; default: the first of a file, or any of a subject";
     static final String SUBJECT =
-            "[--subject SUBJECT]: each value must carry the id of a schema of this registry subject, and"
+            "[--subject SUBJECT]...: each value must carry the id of a schema of one of these registry subjects, and"
                     + " match it; --subject none removes the schema";
     static final String KEY = "[--key]: applies the schema or subject to the keys instead of the values";
-    static final String RULE = "[--rule CEL]...: a condition on key, value, headers and principal that each record must"
-            + " meet. The given rules replace all existing ones; --rule none deletes them";
+    static final String RULE = "[--rule CEL]...: a condition on key, value, headers, timestamp and principal that each"
+            + " record must meet. The given rules replace all existing ones; --rule none deletes them";
 
     private static final String NONE = "none";
-    private static final Map<String, Format> FILES =
-            Map.of("--json-schema", Format.JSON, "--avro", Format.AVRO, "--protobuf", Format.PROTOBUF);
+    private static final Map<String, Layout.Kind> FILES =
+            Map.of("--json-schema", Layout.Kind.JSON, "--avro", Layout.Kind.AVRO, "--protobuf", Layout.Kind.PROTOBUF);
 
     private ContractOptions() {}
 
     /** The new values; null deletes a key. */
-    static Map<String, @Nullable String> changes(CommandCall call) {
+    static Map<String, @Nullable String> changes(CommandCall call, TypedRecords typed) {
         Map<String, @Nullable String> changes = new TreeMap<>();
-        String part = call.has("--key") ? ContractKeys.KEY : ContractKeys.VALUE;
-        List<String> sources = Stream.concat(FILES.keySet().stream(), Stream.of("--subject"))
-                .filter(call::has)
-                .sorted()
-                .toList();
-        if (sources.size() > 1) {
-            throw new IllegalArgumentException(
-                    "options=" + sources + " exclude each other; set the keys' schema in a second command, with --key");
-        }
-        if (!sources.isEmpty()) {
-            Stream.of("format", "schema", "message", "subject")
-                    .forEach(name -> changes.put(ContractKeys.of(part, name), null));
-        }
-        FILES.forEach((option, format) -> call.option(option).ifPresent(file -> {
-            changes.put(ContractKeys.of(part, "format"), Words.of(format));
-            changes.put(
-                    ContractKeys.of(part, "schema"),
-                    schema(call.file(file), format, call.option("--message").orElse("")));
-        }));
-        call.option("--subject")
-                .filter(subject -> !subject.equals(NONE))
-                .ifPresent(subject -> changes.put(ContractKeys.of(part, "subject"), subject));
-        call.option("--message").ifPresent(message -> changes.put(ContractKeys.of(part, "message"), message));
+        LayoutKeys keys = call.has("--key") ? LayoutKeys.KEY : LayoutKeys.VALUE;
+        layout(call, typed).ifPresent(layout -> changes.putAll(keys.write(layout)));
+        call.option("--message").ifPresent(message -> changes.put(keys.key("message"), message));
         call.option("--mode")
                 .ifPresent(mode -> changes.put(ContractKeys.MODE, Words.of(Words.parse(Mode.class, "mode", mode))));
         call.option("--dead-letter-topic").ifPresent(topic -> changes.put(ContractKeys.DEAD_LETTER_TOPIC, topic));
@@ -70,29 +55,60 @@ final class ContractOptions {
                     .map(rule -> rule.replaceAll("\\R", " "))
                     .collect(Collectors.joining("\n"));
             changes.put(ContractKeys.RULES, rules.equals(NONE) ? null : rules);
+            changes.put(ContractKeys.VERSION, rules.equals(NONE) ? null : String.valueOf(ContractKeys.NEWEST_VERSION));
         }
         return changes;
     }
 
-    /** Compiles it here, so that a mistake names the file. Indentation is most of a large schema. */
-    private static String schema(Path file, Format format, String message) {
-        String text = TextFile.read(file);
-        try {
-            format.compile(text, Map.of(), message);
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException("file=" + file + " " + wrong.getMessage(), wrong);
+    /** Whether the options change what the contract demands, and not only what it does with bad records. */
+    static boolean changeDemands(CommandCall call) {
+        return !sources(call).isEmpty()
+                || Stream.of("--rule", "--message", "--envelope").anyMatch(call::has);
+    }
+
+    private static List<String> sources(CommandCall call) {
+        return Stream.concat(FILES.keySet().stream(), Stream.of("--subject"))
+                .filter(call::has)
+                .sorted()
+                .toList();
+    }
+
+    private static Optional<Layout> layout(CommandCall call, TypedRecords typed) {
+        List<String> sources = sources(call);
+        if (sources.size() > 1) {
+            throw new IllegalArgumentException(
+                    "options=" + sources + " exclude each other; set the keys' schema in a second command, with --key");
         }
-        return Stream.of(text.strip(), text.lines().map(String::strip).collect(Collectors.joining("\n")))
-                .filter(form -> Utils.utf8Length(form) <= Short.MAX_VALUE)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("file=" + file + " must have at most " + Short.MAX_VALUE
-                        + " bytes; put it into a registry, and use --subject"));
+        if (call.has("--envelope") && !sources.isEmpty() && !call.has("--json-schema")) {
+            throw new IllegalArgumentException(
+                    "--envelope goes with --json-schema or alone, because an envelope is JSON");
+        }
+        if (call.has("--subject")) {
+            List<String> subjects = call.options("--subject");
+            return Optional.of(subjects.equals(List.of(NONE)) ? Layout.DETECTED : Layout.ofSubjects(subjects));
+        }
+        if (sources.isEmpty()) {
+            return call.has("--envelope") ? Optional.of(Layout.of(Layout.Kind.JSON_ENVELOPE, "{}")) : Optional.empty();
+        }
+        Path file = call.file(call.option(sources.get(0)).orElseThrow());
+        Layout.Kind kind =
+                call.has("--envelope") ? Layout.Kind.JSON_ENVELOPE : requireNonNull(FILES.get(sources.get(0)));
+        Layout layout = SchemaFiles.read(file, kind, call.option("--message").orElse(""));
+        try {
+            typed.compile(Reading.of(Layout.DETECTED, layout));
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(
+                    "file=" + file + " "
+                            + String.valueOf(wrong.getMessage())
+                                    .replaceFirst("^the schema of the value is wrong: ", ""),
+                    wrong);
+        }
+        return Optional.of(layout);
     }
 
     /** The contract after the changes. */
-    static AbstractConfig applied(Optional<AbstractConfig> stored, Map<String, @Nullable String> changes) {
-        Map<String, String> values =
-                new HashMap<>(stored.map(AbstractConfig::originalsStrings).orElse(Map.of()));
+    static AbstractConfig applied(Map<String, String> stored, Map<String, @Nullable String> changes) {
+        Map<String, String> values = new HashMap<>(stored);
         changes.forEach((key, value) -> values.compute(key, (same, before) -> value));
         if (values.keySet().stream().noneMatch(key -> key.matches(".*\\.(schema|subject|rules)"))) {
             throw new IllegalArgumentException(

@@ -4,7 +4,8 @@ import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.Topics;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.WrittenRecords;
-import io.gregor.contracts.format.Violation;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.TypedBatch;
 import io.gregor.rules.Names;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ record DeadLetters(Topics topics, ClusterMetadata metadata) {
     }
 
     /** Calls {@code reject} with a remark if the letters can never be stored. After other failures, the producer retries. */
-    void divert(WrittenRecords records, Map<FilteredRecord, Violation> bad, Consumer<String> reject) {
+    void divert(WrittenRecords records, Map<FilteredRecord, BadRecordException> bad, Consumer<String> reject) {
         String topic = records.partition().topic();
         String target = ContractKeys.deadLetterTopic(topic, records.settings());
         if (!takesLetters(target, topic)) {
@@ -67,7 +68,7 @@ record DeadLetters(Topics topics, ClusterMetadata metadata) {
         List<ProducerRecord<byte[], byte[]>> letters = new ArrayList<>();
         long bytes = 0;
         String id = idOf(metadata, topic);
-        for (Map.Entry<FilteredRecord, Violation> one : bad.entrySet()) {
+        for (Map.Entry<FilteredRecord, BadRecordException> one : bad.entrySet()) {
             letters.add(letter(target, id, records, one.getKey(), one.getValue()));
             bytes += size(letters.get(letters.size() - 1));
             if (bytes > MAX_BYTES) {
@@ -80,7 +81,7 @@ record DeadLetters(Topics topics, ClusterMetadata metadata) {
                 .toArray(CompletableFuture<?>[]::new);
         records.suspend(
                 CompletableFuture.allOf(stored).handle((all, fault) -> fault == null ? Errors.NONE : lasting(fault)),
-                BatchCheck.WAIT,
+                TypedBatch.WAIT,
                 error -> {
                     if (error == Errors.NONE) {
                         bad.keySet().forEach(records::drop);
@@ -99,7 +100,11 @@ record DeadLetters(Topics topics, ClusterMetadata metadata) {
     }
 
     private static ProducerRecord<byte[], byte[]> letter(
-            String target, String topicId, WrittenRecords records, FilteredRecord record, Violation violation) {
+            String target,
+            String topicId,
+            WrittenRecords records,
+            FilteredRecord record,
+            BadRecordException violation) {
         ProducerRecord<byte[], byte[]> letter = new ProducerRecord<>(
                 target, Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()));
         record.headers().stream()

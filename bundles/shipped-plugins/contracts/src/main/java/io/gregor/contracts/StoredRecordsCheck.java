@@ -1,12 +1,15 @@
 package io.gregor.contracts;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gregor.api.cluster.Topics;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.TypedBatch;
+import io.gregor.api.schemas.UndecidedException;
+import io.gregor.api.schemas.UndecidedException.Why;
 import io.gregor.api.shell.CommandCall;
 import io.gregor.api.shell.Rows;
-import io.gregor.contracts.format.Budget;
-import io.gregor.contracts.format.Violation;
+import io.gregor.rules.CopiedRecord;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,28 +20,28 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.utils.Utils;
 
 /**
- * Runs a contract over the committed records of a topic, as the caller may see them. Shared: the command's thread waits
+ * Runs a contract over the committed records of a topic, as they are stored or as a user of the cluster may see them. Shared: the command's thread waits
  * while a thread of the node delivers the records.
  */
 final class StoredRecordsCheck {
+    static final String WITHOUT_PRINCIPAL = "rules about the principal are left out, because the log does not keep it";
+
     /** The shell ends a command after five minutes. */
     private static final int LIMIT_S = 240;
 
     private static final int EXAMPLES = 20;
-    private static final int SHOWN_BYTES = 80;
 
     private final Contract contract;
     private final Contracts contracts;
     private final Map<TopicPartition, Long> ends;
     private final Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
-    private final List<Object[]> examples = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Rows>> examples = new CopyOnWriteArrayList<>();
     private final AtomicLong passed = new AtomicLong();
     private final AtomicLong violating = new AtomicLong();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -60,7 +63,7 @@ final class StoredRecordsCheck {
                 true);
         CompletableFuture<Void> following = call.context()
                 .map(user -> topics.follow(user, topic, start, this::check))
-                .orElseGet(() -> topics.follow(topic, start, this::check));
+                .orElseGet(() -> topics.followStored(topic, start, this::check));
         try {
             for (int second = 0; second < LIMIT_S && left() > 0; second++) {
                 try {
@@ -72,7 +75,9 @@ final class StoredRecordsCheck {
         } finally {
             following.cancel(false);
         }
-        return result();
+        return result(call.context()
+                .filter(user -> topics.isFilteredOnRead(user, topic))
+                .isPresent());
     }
 
     private long left() {
@@ -82,11 +87,14 @@ final class StoredRecordsCheck {
     }
 
     private void check(ConsumerRecords<byte[], byte[]> records) {
-        Contract anonymous = contract.withoutPrincipal();
         for (TopicPartition partition : records.partitions()) {
-            records.records(partition).stream()
+            Deque<CopiedRecord> left = records.records(partition).stream()
                     .filter(record -> record.offset() < ends.getOrDefault(partition, 0L))
-                    .forEach(record -> check(anonymous, record));
+                    .map(CopiedRecord::new)
+                    .collect(Collectors.toCollection(ArrayDeque::new));
+            while (!left.isEmpty()) {
+                checkSome(partition.topic(), left);
+            }
         }
         records.nextOffsets().forEach((partition, next) -> positions.put(partition, next.offset()));
         if (left() == 0) {
@@ -94,35 +102,40 @@ final class StoredRecordsCheck {
         }
     }
 
-    private void check(Contract anonymous, ConsumerRecord<byte[], byte[]> record) {
-        Violation violation = anonymous.check(
-                new Contract.Content(
-                        Utils.wrapNullable(record.key()),
-                        Utils.wrapNullable(record.value()),
-                        () -> List.of(record.headers().toArray()),
-                        ""),
-                id -> contracts.schema(id).join(),
-                new Budget());
-        if (violation == null) {
-            passed.incrementAndGet();
-        } else if (violating.incrementAndGet() <= EXAMPLES) {
-            examples.add(new Object[] {
-                record.partition(),
-                record.offset(),
-                violation.getMessage(),
-                new String(record.value(), 0, Math.min(SHOWN_BYTES, record.value().length), UTF_8)
-            });
+    /** Takes as many records as one batch may check. A schema that stays unknown ends the command. */
+    private void checkSome(String topic, Deque<CopiedRecord> left) {
+        TypedBatch batch = contracts.typed.open(contract.reading(), topic, null, left);
+        batch.ready().toCompletableFuture().join();
+        for (; !left.isEmpty(); left.remove()) {
+            CopiedRecord record = left.element();
+            try {
+                batch.typed(record).check();
+                passed.incrementAndGet();
+            } catch (BadRecordException violation) {
+                if (violating.incrementAndGet() <= EXAMPLES) {
+                    examples.add(rows ->
+                            ContractTrial.addExample(rows, record.original(), String.valueOf(violation.getMessage())));
+                }
+            } catch (UndecidedException undecided) {
+                if (undecided.why() == Why.BATCH_TOO_LARGE) {
+                    return;
+                }
+                throw new IllegalArgumentException(undecided.getMessage(), undecided);
+            }
         }
     }
 
-    private Map<String, Object> result() {
-        Rows first = new Rows("PART=partition", "OFFSET", "REASON", "VALUE");
-        examples.forEach(first::add);
+    private Map<String, Object> result(boolean isFiltered) {
+        Rows first = ContractTrial.examples();
+        examples.forEach(example -> example.accept(first));
+        if (isFiltered) {
+            first.note("a filter such as a mask changes the records that you read, and those were checked");
+        }
         if (left() > 0) {
             first.note("offsets=" + left() + " were not reached within " + LIMIT_S + " s; choose fewer with --last");
         }
-        if (!contract.equals(contract.withoutPrincipal())) {
-            first.note("rules about the principal are left out, because the log does not keep it");
+        if (contract.readsPrincipal()) {
+            first.note(WITHOUT_PRINCIPAL);
         }
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("passed", passed.get());

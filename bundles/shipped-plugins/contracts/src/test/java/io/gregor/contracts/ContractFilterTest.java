@@ -3,13 +3,10 @@ package io.gregor.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.testing.FakeCluster;
+import io.gregor.shared.layout.LayoutKeys;
 import io.gregor.testing.FakeFetchedRecords;
-import io.gregor.testing.FakeNodeSettings;
-import io.gregor.testing.FakePluginMetrics;
 import io.gregor.testing.FakeWrittenRecords;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -19,27 +16,20 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Utils;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ContractFilterTest {
+class ContractFilterTest extends ContractsFixture {
     private static final String GOOD = "{\"amount\":1.5,\"items\":[{\"count\":2}],\"note\":null}";
     private static final String BAD = "{\"amount\":-1}";
     private static final String LETTERS = "orders.dead-letters";
 
-    private final FakeCluster cluster =
-            new FakeCluster().withTopic("orders").withTopic(LETTERS, 1, Map.of(DeadLetterGuard.OF, "orders"));
-    private final FakePluginMetrics metrics = new FakePluginMetrics();
-    private final Contracts contracts = new Contracts(new FakeNodeSettings(Map.of()), metrics, cluster, cluster);
-    private final ContractFilter filter = new ContractFilter(contracts, cluster, cluster);
-    private final Map<String, String> settings =
-            new HashMap<>(Map.of(ContractKeys.MODE, "reject", ContractKeys.RULES, "value.amount > 0"));
-
-    @AfterEach
-    void close() {
-        contracts.close();
+    @BeforeEach
+    void rejectByARule() {
+        cluster.withTopic(LETTERS, 1, Map.of(DeadLetterGuard.OF, "orders"));
+        settings.putAll(Map.of(ContractKeys.MODE, "reject", ContractKeys.RULES, "value.amount > 0"));
     }
 
     @Test
@@ -114,7 +104,7 @@ class ContractFilterTest {
     void observingCountsAndNeedsNoRegistry() {
         settings.put(ContractKeys.MODE, "observe");
         assertThat(check(batch(GOOD, BAD)).values()).containsExactly(GOOD, BAD);
-        settings.put(ContractKeys.of("value", "subject"), "orders-value");
+        settings.put(LayoutKeys.VALUE.key("subject"), "orders-value");
         assertThat(check(batch("\0\0\0\0\1{}")).hasPassed()).isTrue();
 
         assertThat(contracts.tally().own().rows())
@@ -126,9 +116,11 @@ class ContractFilterTest {
 
     @Test
     void registryThatCannotTellMakesNoDeadLetter() {
-        settings.putAll(Map.of(ContractKeys.MODE, "dead-letter", ContractKeys.of("value", "subject"), "orders-value"));
+        settings.putAll(Map.of(ContractKeys.MODE, "dead-letter", LayoutKeys.VALUE.key("subject"), "orders-value"));
 
-        assertThatThrownBy(() -> check(batch("\0\0\0\0\1{}"))).hasMessageContaining("there is no registry");
+        assertThat(check(batch("\0\0\0\0\1{}")).refusal()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(contracts.tally().own().rows().get(0).example())
+                .contains("schema=1 subject=orders-value", "there is no registry");
         assertThat(cluster.values(LETTERS)).isEmpty();
     }
 
@@ -181,17 +173,5 @@ class ContractFilterTest {
                 .settings(guard, Map.of(DeadLetterGuard.OF, "orders", DeadLetterGuard.READERS, "User:alice"));
         guard.filterRead(letters);
         return letters;
-    }
-
-    private FakeWrittenRecords batch(String... values) {
-        return FakeWrittenRecords.of("orders", values).settings(filter, settings);
-    }
-
-    private FakeWrittenRecords check(FakeWrittenRecords batch) {
-        filter.filterWrite(batch);
-        if (batch.isSuspended()) {
-            batch.resume();
-        }
-        return batch;
     }
 }

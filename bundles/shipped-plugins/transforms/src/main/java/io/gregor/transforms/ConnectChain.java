@@ -1,12 +1,12 @@
 package io.gregor.transforms;
 
 import io.gregor.api.records.FilteredRecord;
-import io.gregor.api.records.FilteredRecords;
-import java.math.BigDecimal;
+import io.gregor.api.schemas.FieldPath.Part;
+import io.gregor.api.schemas.Reading;
+import io.gregor.api.schemas.TypedRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,8 +28,8 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka Connect's own transforms, on JSON without schemas. Other classes are refused, because the right to change a
- * topic is none to choose code. Shared: any thread; these transforms keep no state without schemas.
+ * Kafka Connect's own transforms, between its own converters. Other classes are refused, because the right to change a
+ * topic is none to choose code. Shared: any thread; these transforms guard their caches.
  */
 final class ConnectChain implements Action {
     private static final String PACKAGE = Transformation.class.getPackageName();
@@ -37,14 +37,22 @@ final class ConnectChain implements Action {
     private final List<UnaryOperator<@Nullable SinkRecord>> steps = new ArrayList<>();
     private final boolean readsKey;
     private final boolean readsValue;
+    private final boolean takesKeyFromValue;
+    private final boolean readsOffset;
+    private final Converter keys;
+    private final Converter values;
 
     /** Takes {@code KEY=VALUE} with Connect's keys. Throws an IllegalArgumentException for the user. */
-    ConnectChain(List<String> pairs) {
+    ConnectChain(List<String> pairs, boolean isPlainJson) {
         Map<String, String> unused = new TreeMap<>();
         pairs.forEach(pair -> unused.put(
                 pair.split("=", 2)[0], pair.substring(pair.indexOf('=') + 1).strip()));
         readsKey = unused.values().stream().anyMatch(value -> value.endsWith("$Key"));
         readsValue = unused.values().stream().anyMatch(ConnectChain::needsValue);
+        takesKeyFromValue = unused.values().stream().anyMatch(type -> type.endsWith("ValueToKey"));
+        readsOffset = unused.keySet().stream().anyMatch(key -> key.endsWith(".offset.field"));
+        keys = new Converter(Part.KEY, unused, readsKey || takesKeyFromValue, isPlainJson);
+        values = new Converter(Part.VALUE, unused, readsValue, isPlainJson);
         Map<String, Predicate<SinkRecord>> predicates = new HashMap<>();
         aliases(unused.remove("predicates"))
                 .forEach(alias -> predicates.put(
@@ -56,6 +64,19 @@ final class ConnectChain implements Action {
             throw new IllegalArgumentException("keys=" + unused.keySet()
                     + " have no effect; check their spelling, and name each alias in transforms=");
         }
+    }
+
+    boolean takesKeyFromValue() {
+        return takesKeyFromValue;
+    }
+
+    boolean readsOffset() {
+        return readsOffset;
+    }
+
+    @Override
+    public Reading reading() {
+        return Transform.PLAIN_JSON;
     }
 
     /** Such a transform skips tombstones. */
@@ -92,7 +113,7 @@ final class ConnectChain implements Action {
         String type = Objects.toString(unused.remove(prefix + "type"), "");
         String simple = type.replace(kind.getPackageName() + ".", "");
         try {
-            if (simple.contains(".") || simple.endsWith("Router") || simple.startsWith("SetSchemaMetadata")) {
+            if (simple.contains(".") || simple.endsWith("Router")) {
                 throw new ClassNotFoundException(type);
             }
             T made = (T) kind.cast(Class.forName(kind.getPackageName() + "." + simple)
@@ -105,7 +126,7 @@ final class ConnectChain implements Action {
         } catch (ReflectiveOperationException | ClassCastException unknown) {
             throw new IllegalArgumentException(
                     prefix + "type=" + type + " must be one of " + PACKAGE
-                            + " that needs no schema and keeps the topic, such as 'MaskField$Value'",
+                            + " that keeps the topic, such as 'MaskField$Value'",
                     unknown);
         } catch (KafkaException wrong) {
             throw new IllegalArgumentException(prefix + "*: " + wrong.getMessage(), wrong);
@@ -114,16 +135,17 @@ final class ConnectChain implements Action {
 
     @Override
     @SuppressWarnings("ReferenceEquality") // a transform passes on what it has not touched
-    public Effect on(FilteredRecord record, FilteredRecords records) {
-        Payload key = Payload.parse(readsKey ? record.key() : null);
-        Payload value = Payload.parse(readsValue ? record.value() : null);
+    public Effect on(FilteredRecord record, TypedRecord typed, Scene scene) {
+        String topic = scene.topic();
+        Converter.Data key = keys.decode(topic, readsKey ? record.key() : null);
+        Converter.Data value = values.decode(topic, readsValue ? record.value() : null);
         SinkRecord given = new SinkRecord(
-                records.partition().topic(),
-                records.partition().partition(),
-                null,
-                readsKey ? plain(key.content()) : record.key(),
-                null,
-                readsValue ? plain(value.content()) : record.value(),
+                topic,
+                scene.partition(),
+                key.content().schema(),
+                readsKey ? key.content().value() : record.key(),
+                value.content().schema(),
+                readsValue ? value.content().value() : record.value(),
                 record.offset(),
                 record.timestamp() < 0 ? null : record.timestamp(),
                 TimestampType.CREATE_TIME);
@@ -132,8 +154,12 @@ final class ConnectChain implements Action {
         if (result == null) {
             return REMOVAL;
         }
-        ByteBuffer nextKey = result.key() == given.key() ? record.key() : key.encode(result.key());
-        ByteBuffer nextValue = result.value() == given.value() ? record.value() : value.encode(result.value());
+        ByteBuffer nextKey = result.key() == given.key() && result.keySchema() == given.keySchema()
+                ? record.key()
+                : keys.encode(topic, key, result.keySchema(), result.key());
+        ByteBuffer nextValue = result.value() == given.value() && result.valueSchema() == given.valueSchema()
+                ? record.value()
+                : values.encode(topic, value, result.valueSchema(), result.value());
         List<Header> headers = new ArrayList<>();
         result.headers()
                 .forEach(header -> headers.add(new RecordHeader(
@@ -156,21 +182,5 @@ final class ConnectChain implements Action {
             result = step.apply(result);
         }
         return result;
-    }
-
-    /** Connect knows a fraction without a schema only as a double. One that would lose digits stays exact. */
-    private static @Nullable Object plain(@Nullable Object value) {
-        if (value instanceof BigDecimal exact) {
-            double near = exact.doubleValue();
-            return Double.isFinite(near) && BigDecimal.valueOf(near).compareTo(exact) == 0 ? (Object) near : exact;
-        }
-        if (value instanceof Map<?, ?> fields) {
-            Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-            fields.forEach((name, field) -> copy.put(name, plain(field)));
-            return copy;
-        }
-        return value instanceof List<?> items
-                ? items.stream().map(ConnectChain::plain).toList()
-                : value;
     }
 }

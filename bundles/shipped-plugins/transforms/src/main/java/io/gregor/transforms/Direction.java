@@ -8,6 +8,8 @@ import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.types.Password;
+import org.jspecify.annotations.Nullable;
 
 /** When rules apply. Each direction has a filter and a key of its own, so that the other one costs a topic nothing. */
 enum Direction {
@@ -35,12 +37,12 @@ enum Direction {
      *
      * @throws ConfigException if one is wrong
      */
-    List<Transform> rules(AbstractConfig settings) {
+    List<Transform> rules(AbstractConfig settings, @Nullable Password hashKey) {
         List<Transform> rules = new ArrayList<>();
         try {
             RuleJson.parse(settings.getString(key()))
                     .fields()
-                    .forEachEntry((name, rule) -> rules.add(Transform.of(name, RuleJson.of(rule), this)));
+                    .forEachEntry((name, rule) -> rules.add(Transform.of(name, RuleJson.of(rule), this, hashKey)));
         } catch (IllegalArgumentException wrong) {
             throw new ConfigException("key=" + key() + ": " + wrong.getMessage());
         }

@@ -1,58 +1,94 @@
 package io.gregor.transforms;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gregor.api.records.FilteredRecord;
-import io.gregor.api.records.FilteredRecords;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.FieldPath;
+import io.gregor.api.schemas.FieldPath.Part;
+import io.gregor.api.schemas.Reading;
+import io.gregor.api.schemas.TypedRecord;
+import io.gregor.rules.RuleJson;
+import io.gregor.rules.Words;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Hides the records in which the key, a header or a field equals a text, or differs from it. What is missing differs. Immutable. */
-record Hide(String place, boolean ifEqual, String text) implements Action {
-    private static final Pattern CONDITION =
-            Pattern.compile("(key|(?:headers|value)\\.[^!= ]++) *+(!=|==?) *+([^'\"]*+)");
+/**
+ * Hides the records of which a condition is true. That is CEL, or plain comparisons with "or" and "and" between them.
+ * Immutable.
+ *
+ * @param alternatives of which one must have only true comparisons; none for CEL
+ * @param tombstones null if the condition decides
+ */
+record Hide(Reading reading, List<List<Comparison>> alternatives, @Nullable Tombstones tombstones) implements Action {
+    /** What becomes of a record without a value. */
+    enum Tombstones {
+        HIDE,
+        PASS
+    }
 
-    static Hide parse(String condition) {
-        Matcher parts = CONDITION.matcher(condition.strip());
-        if (!parts.matches()) {
-            throw new IllegalArgumentException("condition=" + condition
-                    + " must be like value.level=secret, key=7 or headers.tenant!={user}, without inner quotes");
+    static Hide ofJson(RuleJson rule) {
+        return of(Transform.PLAIN_JSON, List.of(List.of(Comparison.ofFirstVersion(rule.text("hide", "")))), null);
+    }
+
+    static Hide of(RuleJson rule) {
+        String condition = rule.text("hide", "");
+        String choice = rule.text("tombstones", "");
+        Tombstones tombstones = choice.isEmpty() ? null : Words.parse(Tombstones.class, "tombstones", choice);
+        return comparisons(condition)
+                .or(() -> Comparison.parse(condition).map(one -> List.of(List.of(one))))
+                .map(alternatives -> of(Reading.OF_TOPIC, alternatives, tombstones))
+                .orElseGet(() -> new Hide(Reading.OF_TOPIC.withConditions(List.of(condition)), List.of(), tombstones));
+    }
+
+    private static Hide of(Reading base, List<List<Comparison>> alternatives, @Nullable Tombstones tombstones) {
+        List<FieldPath> places = alternatives.stream()
+                .flatMap(List::stream)
+                .map(Comparison::place)
+                .toList();
+        return new Hide(base.withFields(places), alternatives, tombstones);
+    }
+
+    /** Empty unless each part is a comparison, so that "or" can also be a word of a text. */
+    private static Optional<List<List<Comparison>>> comparisons(String condition) {
+        List<List<Comparison>> alternatives = new ArrayList<>();
+        for (String alternative : condition.split("\\|\\|| (?i:or) ", -1)) {
+            List<Optional<Comparison>> all = Stream.of(alternative.split("&&| (?i:and) ", -1))
+                    .map(Comparison::parse)
+                    .toList();
+            if (all.contains(Optional.empty())) {
+                return Optional.empty();
+            }
+            alternatives.add(all.stream().flatMap(Optional::stream).toList());
         }
-        return new Hide(parts.group(1), !parts.group(2).equals("!="), parts.group(3));
+        return Optional.of(List.copyOf(alternatives));
+    }
+
+    /** Whether all tombstones are alike to it. */
+    boolean readsOnlyValues() {
+        return reading.fields().stream().allMatch(path -> path.part() == Part.VALUE)
+                && reading.conditions().stream()
+                        .noneMatch(text -> text.matches(".*(?<![\\w.])(key|headers|timestamp)\\b(?!\\().*"));
     }
 
     @Override
-    public Effect on(FilteredRecord record, FilteredRecords records) {
-        String wanted = text.replace("{user}", records.context().principal().getName());
-        List<String> path = List.of(place.split("\\.", -1));
-        boolean isEqual =
-                switch (path.get(0)) {
-                    case "key" -> UTF_8.encode(wanted).equals(record.key());
-                    case "headers" ->
-                        record.header(place.substring(place.indexOf('.') + 1)).equals(Optional.of(wanted));
-                    default -> has(Payload.parse(record.value()).content(), path.subList(1, path.size()), wanted);
-                };
-        return isEqual == ifEqual ? REMOVAL : NONE;
-    }
-
-    /** An array has what any of its items has. */
-    private static boolean has(@Nullable Object value, List<String> path, String wanted) {
-        if (value == null) {
-            return false;
+    public Effect on(FilteredRecord record, TypedRecord typed, Scene scene) {
+        boolean isTombstone = record.value() == null;
+        if (isTombstone && tombstones != null) {
+            return tombstones == Tombstones.HIDE ? REMOVAL : NONE;
         }
-        if (value instanceof List<?> items) {
-            return items.stream().anyMatch(item -> has(item, path, wanted));
+        try {
+            boolean holds = alternatives.isEmpty()
+                    ? typed.matches()
+                    : alternatives.stream()
+                            .anyMatch(all -> all.stream().allMatch(one -> one.holds(record, typed, scene.principal())));
+            return holds ? REMOVAL : NONE;
+        } catch (BadRecordException unreadable) {
+            if (isTombstone) {
+                return REMOVAL;
+            }
+            throw unreadable;
         }
-        if (path.isEmpty()) {
-            return value.toString().equals(wanted);
-        }
-        if (value instanceof Map<?, ?> fields) {
-            return has(fields.get(path.get(0)), path.subList(1, path.size()), wanted);
-        }
-        throw new IllegalArgumentException("it has no object with field=" + path.get(0));
     }
 }

@@ -2,15 +2,18 @@ package io.gregor.transforms;
 
 import io.gregor.api.TopicSettings;
 import io.gregor.api.records.FetchedRecords;
+import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FiltersRecords;
 import io.gregor.api.records.RecordFilter;
+import io.gregor.api.schemas.UndecidedException;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.protocol.Errors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Shows each consumer its view of a topic. A record that a rule cannot read is hidden. Immutable. */
+/** Shows each consumer its view of a topic. By default, a record that a rule cannot read is hidden. Immutable. */
 @Component
 @FiltersRecords(
         filter_name = "transforms-read",
@@ -27,7 +30,23 @@ public final class ReadFilter implements RecordFilter, TopicSettings {
 
     @Override
     public void filterRead(FetchedRecords records) {
-        transforms.apply(Direction.READ, records, records::hide, (record, rule) -> records.hide(record));
+        transforms.apply(Direction.READ, records, new Consequences() {
+            @Override
+            public void remove(FilteredRecord record) {
+                records.hide(record);
+            }
+
+            /** Consumers report this error to their application, and go on when it is gone. */
+            @Override
+            public void fail(FilteredRecord record, String reason) {
+                records.refuseFrom(record, Errors.TOPIC_AUTHORIZATION_FAILED, reason);
+            }
+
+            @Override
+            public void postpone(FilteredRecord record, UndecidedException cause) {
+                records.refuseFrom(record, Errors.REPLICA_NOT_AVAILABLE, String.valueOf(cause.getMessage()));
+            }
+        });
     }
 
     @Override
@@ -42,6 +61,6 @@ public final class ReadFilter implements RecordFilter, TopicSettings {
 
     @Override
     public void checkTopic(String topic, AbstractConfig proposed) {
-        Direction.READ.rules(proposed);
+        transforms.check(Direction.READ, proposed);
     }
 }

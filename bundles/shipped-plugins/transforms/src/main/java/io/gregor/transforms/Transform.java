@@ -1,15 +1,43 @@
 package io.gregor.transforms;
 
-import io.gregor.rules.Names;
+import io.gregor.api.schemas.Layout;
+import io.gregor.api.schemas.Reading;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.Words;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.types.Password;
+import org.jspecify.annotations.Nullable;
 
-/** One rule of a topic. Immutable. */
-record Transform(String name, Mode mode, Names principals, Names exempt, Action action) {
+/**
+ * One rule of a topic. Immutable.
+ *
+ * @param unreadable null for the default of its direction
+ */
+record Transform(
+        String name,
+        Direction direction,
+        Mode mode,
+        ClientSelector clients,
+        @Nullable Unreadable unreadable,
+        Action action) {
     static final List<String> SELECTORS = List.of("principal", "except");
     static final List<String> ACTIONS = List.of("mask", "hide", "connect");
+
+    /** The fields of a rule without a version, which is one of release 0.2. Such a rule reads only JSON, as it did then. */
+    static final List<String> OF_FIRST_VERSION = Stream.of(SELECTORS, ACTIONS, List.of("mode", "with"))
+            .flatMap(List::stream)
+            .toList();
+
+    static final String VERSION = "version";
+    static final String NEWEST_VERSION = "2";
+    static final Reading PLAIN_JSON = Reading.of(Layout.PLAIN_JSON, Layout.PLAIN_JSON);
+
+    private static final List<String> FIELDS = Stream.concat(
+                    OF_FIRST_VERSION.stream(), Stream.of(VERSION, "as", "accept", "expect", "tombstones", "unreadable"))
+            .toList();
 
     /** Each mode counts the records that it hits. */
     enum Mode {
@@ -17,11 +45,22 @@ record Transform(String name, Mode mode, Names principals, Names exempt, Action 
         APPLY
     }
 
+    /** What becomes of a record that the rule cannot read. */
+    enum Unreadable {
+        SKIP,
+        FAIL,
+        PASS
+    }
+
     /** Throws an IllegalArgumentException for the user. */
-    static Transform of(String name, RuleJson json, Direction direction) {
-        json.only(Stream.of(SELECTORS, ACTIONS, List.of("mode", "with"))
-                .flatMap(List::stream)
-                .toList());
+    static Transform of(String name, RuleJson json, Direction direction, @Nullable Password hashKey) {
+        String version = json.text(VERSION, "1");
+        boolean isFirst = version.equals("1");
+        if (!isFirst && !version.equals(NEWEST_VERSION)) {
+            throw new IllegalArgumentException(
+                    "rule=" + name + " has version=" + version + "; update the plugin with plugin:enable");
+        }
+        json.only(isFirst ? OF_FIRST_VERSION : FIELDS);
         List<String> actions =
                 ACTIONS.stream().filter(one -> !json.texts(one).isEmpty()).toList();
         if (actions.size() != 1 || (direction == Direction.WRITE && actions.contains("hide"))) {
@@ -30,19 +69,21 @@ record Transform(String name, Mode mode, Names principals, Names exempt, Action 
         }
         Action action =
                 switch (actions.get(0)) {
-                    case "mask" -> new Mask(json.texts("mask"), json.text("with", "***"));
-                    case "hide" -> Hide.parse(json.text("hide", ""));
-                    default -> new ConnectChain(json.texts("connect"));
+                    case "mask" -> isFirst ? MaskAction.ofJson(json) : MaskAction.of(json, hashKey);
+                    case "hide" -> isFirst ? Hide.ofJson(json) : Hide.of(json);
+                    default -> new ConnectChain(json.texts("connect"), isFirst);
                 };
+        String unreadable = json.text("unreadable", "");
         return new Transform(
                 RuleJson.checkName(name),
+                direction,
                 Words.parse(Mode.class, "mode", json.text("mode", "apply")),
-                Names.ofPrincipals(json.texts("principal")),
-                Names.ofPrincipals(json.texts("except")),
+                ClientSelector.of(json),
+                unreadable.isEmpty() ? null : Words.parse(Unreadable.class, "unreadable", unreadable),
                 action);
     }
 
-    boolean appliesTo(String principal) {
-        return principals.admit(principal) && !exempt.has(principal);
+    Unreadable ifUnreadable() {
+        return Objects.requireNonNullElse(unreadable, direction == Direction.READ ? Unreadable.SKIP : Unreadable.FAIL);
     }
 }

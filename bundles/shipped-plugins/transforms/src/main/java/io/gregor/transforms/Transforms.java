@@ -1,34 +1,46 @@
 package io.gregor.transforms;
 
+import io.gregor.api.NodeSettings;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FilteredRecords;
+import io.gregor.api.schemas.TypedBatch;
+import io.gregor.api.schemas.TypedRecords;
 import io.gregor.rules.ClusterTally;
 import io.gregor.rules.Names;
+import io.gregor.rules.Occasionally;
 import io.gregor.rules.Tally;
+import io.gregor.rules.Words;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs a topic's rules over its records, and counts. Shared: any thread. */
+/** Holds the topics' rules and their counts, and begins their runs. Shared: any thread. */
 @Component(service = Transforms.class, immediate = true)
 public final class Transforms implements AutoCloseable {
-    /** The columns of the tally. */
+    /** The columns of the tally. A client is blocked if it gets an error instead of a record. */
     enum Column {
         HITS,
-        UNREADABLE
+        UNREADABLE,
+        BLOCKED
     }
 
     /** A node's budget for a call is wide, since one client's large batches must not disable the filters for all. */
@@ -36,17 +48,53 @@ public final class Transforms implements AutoCloseable {
 
     static final long LIMIT_BYTES = 1L << 36;
 
-    final ClusterTally<Column> tally;
-    private final PluginMetrics.Counter counter;
+    static final String HASH_KEY = "transforms.hash.key";
+    static final String NO_HASH_KEY =
+            "--hash needs a key: run config:set --cluster " + HASH_KEY + "=SECRET, with at least 16 characters";
 
-    /** The node passes one object for as long as a topic's settings stay the same. */
-    private final Map<AbstractConfig, List<Transform>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Logger LOGGER = LoggerFactory.getLogger(Transforms.class);
+    private static final int SHORTEST_KEY = 16;
+
+    final TypedRecords typed;
+    final ClusterTally<Column> tally;
+
+    private final PluginMetrics.Counter counter;
+    private final Occasionally warnings = new Occasionally(Time.SYSTEM::hiResClockMs);
+    private volatile Parsed parsed = new Parsed(null);
+
+    /** The rules under one key. The node passes one object for as long as a topic's settings stay the same. */
+    private record Parsed(@Nullable Password hashKey, Map<AbstractConfig, List<Transform>> rules) {
+        Parsed(@Nullable Password hashKey) {
+            this(hashKey, Collections.synchronizedMap(new WeakHashMap<>()));
+        }
+    }
 
     @Activate
     public Transforms(
-            @Reference PluginMetrics metrics, @Reference ClusterState state, @Reference ClusterMetadata metadata) {
+            @Reference TypedRecords typed,
+            @Reference NodeSettings node,
+            @Reference PluginMetrics metrics,
+            @Reference ClusterState state,
+            @Reference ClusterMetadata metadata) {
+        this.typed = typed;
+        ConfigDef keys = new ConfigDef()
+                .define(
+                        HASH_KEY,
+                        ConfigDef.Type.PASSWORD,
+                        null,
+                        ConfigDef.Importance.HIGH,
+                        "The secret with which masks hash. It must be the same on all brokers.");
+        node.own("transforms.hash.", keys, values -> {
+            Password key = values.getPassword(HASH_KEY);
+            if (key != null && key.value().length() < SHORTEST_KEY) {
+                throw new ConfigException(HASH_KEY + " must have at least " + SHORTEST_KEY + " characters");
+            }
+            return () -> parsed = new Parsed(key);
+        });
         counter = metrics.counter("transform_records", "topic", "rule", "result");
         tally = new ClusterTally<>("transforms", Column.class, state, metadata);
+        // From the first call on, the node checks and describes the settings of the registry.
+        var unused = typed.open(Transform.PLAIN_JSON, "", null, List.of());
     }
 
     /** The tally's subject. A topic's name has no slash. */
@@ -54,120 +102,131 @@ public final class Transforms implements AutoCloseable {
         return topic + "/" + rule;
     }
 
-    /** {@code unreadable} gets each record that a rule cannot work on, with the rule's name. */
-    void apply(
-            Direction direction,
-            FilteredRecords records,
-            Consumer<FilteredRecord> remove,
-            BiConsumer<FilteredRecord, String> unreadable) {
-        String principal = Names.principal(records.context());
-        List<FilteredRecord> left = Utils.toList(records);
-        for (Transform rule : rules(direction, records)) {
-            if (rule.appliesTo(principal)) {
-                Run run = new Run(rule, records, remove, unreadable);
-                left.removeIf(record -> !run.keeps(record));
-                run.count(direction, principal);
+    @Nullable
+    Password hashKey() {
+        return parsed.hashKey();
+    }
+
+    /** Throws a ConfigException if a rule cannot run on this node. */
+    void check(Direction direction, AbstractConfig proposed) {
+        for (Transform rule : direction.rules(proposed, hashKey())) {
+            try {
+                typed.compile(rule.action().reading());
+            } catch (IllegalArgumentException wrong) {
+                throw new ConfigException("key=" + direction.key() + ": " + wrong.getMessage());
             }
         }
+    }
+
+    /** Runs the rules that apply to the client, once their schemas are there. A rule that observes holds up nobody. */
+    void apply(Direction direction, FilteredRecords records, Consequences consequences) {
+        List<RuleRun> runs = new ArrayList<>();
+        List<CompletableFuture<Void>> awaited = new ArrayList<>();
+        for (Transform rule : rules(direction, records)) {
+            TypedBatch batch = typed.open(
+                    rule.action().reading(),
+                    records.partition().topic(),
+                    records.context().principal(),
+                    records);
+            runs.add(new RuleRun(rule, batch, consequences));
+            if (rule.mode() == Transform.Mode.APPLY
+                    && !batch.ready().toCompletableFuture().isDone()) {
+                awaited.add(batch.ready().toCompletableFuture());
+            }
+        }
+        if (awaited.isEmpty()) {
+            run(runs, records);
+        } else {
+            records.suspend(
+                    CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new)),
+                    TypedBatch.WAIT,
+                    ready -> run(runs, records));
+        }
+    }
+
+    private void run(List<RuleRun> runs, FilteredRecords records) {
+        var scene = new Action.Scene(
+                records.partition().topic(),
+                records.partition().partition(),
+                records.context().principal());
+        List<FilteredRecord> left = Utils.toList(records);
+        for (RuleRun run : runs) {
+            left.removeIf(record -> !run.keeps(record, scene));
+            count(run, records);
+        }
+    }
+
+    private void count(RuleRun run, FilteredRecords records) {
+        FilteredRecord example = run.example();
+        if (example == null) {
+            return;
+        }
+        Transform rule = run.rule();
+        String topic = records.partition().topic();
+        String place = "partition=" + records.partition().partition()
+                + (rule.direction() == Direction.READ
+                        ? " offset=" + example.offset()
+                        : " timestamp=" + example.timestamp());
+        Tally.Counts<Column> client = countsOf(rule, records);
+        client.example(run.problem() == null ? place : place + ": " + run.problem());
+        client.add(Column.HITS, run.hits());
+        client.add(Column.UNREADABLE, run.unreadable());
+        client.add(Column.BLOCKED, run.isBlocked() ? 1 : 0);
+        boolean applies = rule.mode() == Transform.Mode.APPLY;
+        boolean skips = applies && rule.ifUnreadable() == Transform.Unreadable.SKIP;
+        // Each series begins at 0, so that an alert sees its first rise.
+        counter.add(run.hits(), topic, rule.name(), "hit");
+        counter.add(run.unreadable(), topic, rule.name(), "unreadable");
+        counter.add(skips ? run.unreadable() : 0, topic, rule.name(), "skipped");
+        counter.add(run.isBlocked() ? 1 : 0, topic, rule.name(), "blocked");
+        if (applies
+                && (run.unreadable() > 0 || run.isBlocked())
+                && warnings.isDue(subject(topic, rule.name()) + run.isBlocked())) {
+            LOGGER.warn(
+                    "{}: topic={} rule={} {} principal={}: {}",
+                    run.isBlocked()
+                            ? "a transform stops a client"
+                            : "a transform cannot read records=" + run.unreadable() + " (--unreadable "
+                                    + Words.of(rule.ifUnreadable()) + ")",
+                    topic,
+                    rule.name(),
+                    place,
+                    Names.principal(records.context()),
+                    run.problem());
+        }
+    }
+
+    private Tally.Counts<Column> countsOf(Transform rule, FilteredRecords records) {
+        return tally.own()
+                .of(
+                        subject(records.partition().topic(), rule.name()),
+                        Names.principal(records.context()),
+                        records.context().clientId());
     }
 
     /** Whether a batch may pass unread, because its rules only observe. They count it as unreadable. */
     boolean passesUnread(Direction direction, FilteredRecords batch, int count) {
-        String principal = Names.principal(batch.context());
-        List<Transform> rules = rules(direction, batch).stream()
-                .filter(rule -> rule.appliesTo(principal))
-                .toList();
-        String topic = batch.partition().topic();
+        List<Transform> rules = rules(direction, batch);
         for (Transform rule : rules) {
-            Tally.Counts<Column> client = tally.own()
-                    .of(subject(topic, rule.name()), principal, batch.context().clientId());
+            Tally.Counts<Column> client = countsOf(rule, batch);
             client.example("partition=" + batch.partition().partition() + " in a batch that is too large or damaged");
             client.add(Column.UNREADABLE, count);
-            counter.add(count, topic, rule.name(), "unreadable");
+            counter.add(count, batch.partition().topic(), rule.name(), "unreadable");
         }
         return rules.stream().allMatch(rule -> rule.mode() == Transform.Mode.OBSERVE);
     }
 
+    /** Those that apply to the client. */
     private List<Transform> rules(Direction direction, FilteredRecords records) {
-        List<Transform> rules = parsed.get(records.settings());
+        Parsed known = parsed;
+        List<Transform> rules = known.rules().get(records.settings());
         if (rules == null) {
-            rules = direction.rules(records.settings());
-            parsed.put(records.settings(), rules);
+            rules = direction.rules(records.settings(), known.hashKey());
+            known.rules().put(records.settings(), rules);
         }
-        return rules;
-    }
-
-    /** One rule on one partition. Owned by the thread of the call. */
-    private final class Run {
-        private final Transform rule;
-        private final FilteredRecords records;
-        private final Consumer<FilteredRecord> remove;
-        private final BiConsumer<FilteredRecord, String> unreadable;
-        private int hits;
-        private int unread;
-        private @Nullable FilteredRecord example;
-
-        Run(
-                Transform rule,
-                FilteredRecords records,
-                Consumer<FilteredRecord> remove,
-                BiConsumer<FilteredRecord, String> unreadable) {
-            this.rule = rule;
-            this.records = records;
-            this.remove = remove;
-            this.unreadable = unreadable;
-        }
-
-        boolean keeps(FilteredRecord record) {
-            Action.Effect effect = effect(record);
-            if (Action.NONE.equals(effect)) {
-                return true;
-            }
-            if (effect == null) {
-                unread++;
-            } else {
-                hits++;
-            }
-            example = record;
-            if (rule.mode() == Transform.Mode.OBSERVE) {
-                return true;
-            }
-            if (effect == null) {
-                unreadable.accept(record, rule.name());
-            } else if (effect.removes()) {
-                remove.accept(record);
-            } else {
-                effect.change().run();
-            }
-            return effect != null && !effect.removes();
-        }
-
-        private Action.@Nullable Effect effect(FilteredRecord record) {
-            try {
-                return rule.action().on(record, records);
-            } catch (RuntimeException ofAnotherForm) {
-                return null;
-            }
-        }
-
-        void count(Direction direction, String principal) {
-            if (example != null) {
-                String topic = records.partition().topic();
-                Tally.Counts<Column> client = tally.own()
-                        .of(
-                                subject(topic, rule.name()),
-                                principal,
-                                records.context().clientId());
-                client.example("partition=" + records.partition().partition()
-                        + (direction == Direction.READ
-                                ? " offset=" + example.offset()
-                                : " timestamp=" + example.timestamp()));
-                client.add(Column.HITS, hits);
-                client.add(Column.UNREADABLE, unread);
-                counter.add(hits, topic, rule.name(), "hit");
-                counter.add(unread, topic, rule.name(), "unreadable");
-            }
-        }
+        return rules.stream()
+                .filter(rule -> rule.clients().selects(records.context()))
+                .toList();
     }
 
     @Deactivate

@@ -1,17 +1,21 @@
 package io.gregor.transforms;
 
 import io.gregor.api.TopicSettings;
+import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FiltersRecords;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.api.records.WrittenRecords;
+import io.gregor.api.schemas.UndecidedException;
+import io.gregor.api.schemas.UndecidedException.Why;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.protocol.Errors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Changes records before they are stored. One that a rule cannot read is refused. It runs before a contract, which thus
+ * Changes records before they are stored. By default, one that a rule cannot read is refused. It runs before a contract, which thus
  * checks what is stored, and makes no dead letter of what should have been masked. Immutable.
  */
 @Component(property = "service.ranking:Integer=10")
@@ -30,16 +34,28 @@ public final class WriteFilter implements RecordFilter, TopicSettings {
 
     @Override
     public void filterWrite(WrittenRecords records) {
-        transforms.apply(
-                Direction.WRITE,
-                records,
-                records.isTransactional()
-                        ? record -> records.refuse(
-                                record, "a transform drops this record, which it cannot in a transaction")
-                        : records::drop,
-                (record, rule) -> records.refuse(
-                        record,
-                        "record " + record.offset() + " must be JSON of the form that transform=" + rule + " needs"));
+        transforms.apply(Direction.WRITE, records, new Consequences() {
+            @Override
+            public void remove(FilteredRecord record) {
+                if (records.isTransactional()) {
+                    records.refuse(record, "a transform drops this record, which it cannot in a transaction");
+                } else {
+                    records.drop(record);
+                }
+            }
+
+            @Override
+            public void fail(FilteredRecord record, String reason) {
+                records.refuse(record, reason);
+            }
+
+            @Override
+            public void postpone(FilteredRecord record, UndecidedException cause) {
+                records.refuse(
+                        cause.why() == Why.UNAVAILABLE ? Errors.NOT_ENOUGH_REPLICAS : Errors.MESSAGE_TOO_LARGE,
+                        String.valueOf(cause.getMessage()));
+            }
+        });
     }
 
     @Override
@@ -54,6 +70,6 @@ public final class WriteFilter implements RecordFilter, TopicSettings {
 
     @Override
     public void checkTopic(String topic, AbstractConfig proposed) {
-        Direction.WRITE.rules(proposed);
+        transforms.check(Direction.WRITE, proposed);
     }
 }

@@ -1,0 +1,5 @@
+/** Conditions in CEL over the fields of a record. */
+@NullMarked
+package io.gregor.schemas.condition;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.gregor.schemas.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A schema that is ready to read and mask bytes. Its methods throw a {@link Violation}. Shared: any thread. */
+public interface CompiledSchema {
+    /** Checks all bytes, and returns at least the wanted part. */
+    JsonNode read(byte[] bytes, Wanted wanted, Budget budget);
+
+    /** The bytes with these fields replaced; null if they have none of them. */
+    byte @Nullable [] mask(byte[] bytes, PathTree fields, Replacer replacer, Budget budget);
+
+    Shape shape();
+
+    /** Consumes what a registry's serializer writes after the schema's id, and returns the part of the schema that it names. */
+    default CompiledSchema select(ByteBuffer afterId) {
+        return this;
+    }
+
+    /** The name of its message of Protobuf, or empty. */
+    default String message() {
+        return "";
+    }
+
+    /** The message of that full name in the same file; this one if there is none. */
+    default CompiledSchema sibling(String message) {
+        return this;
+    }
+
+    /** The kinds of rules that the schema carries and that nobody checks here. */
+    default List<String> uncheckedRules() {
+        return List.of();
+    }
+}

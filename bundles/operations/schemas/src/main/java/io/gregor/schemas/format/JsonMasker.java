@@ -1,0 +1,181 @@
+package io.gregor.schemas.format;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+
+/** Replaces fields of JSON in one pass of the parser, and copies all other tokens as they are. Owned by the calling thread. */
+final class JsonMasker {
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    /** Texts of the formats that JSON Schema knows. */
+    private static final List<String> OF_FORMATS = List.of(
+            "masked@example.com",
+            "1970-01-01T00:00:00Z",
+            "1970-01-01",
+            "00:00:00Z",
+            "P0D",
+            "0.0.0.0",
+            "::",
+            "urn:masked:0",
+            "masked",
+            "");
+
+    private final PlainJson json;
+    private final JsonParser parser;
+    private final Replacer replacer;
+    private final Splice out;
+
+    JsonMasker(PlainJson json, JsonParser parser, Replacer replacer, Splice out) {
+        this.json = json;
+        this.parser = parser;
+        this.replacer = replacer;
+        this.out = out;
+    }
+
+    /** Consumes the value at which the parser stands. */
+    void walk(PathTree fields, Shape shape) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (fields.isMasked()) {
+            replace(shape);
+        } else if (token == JsonToken.START_OBJECT) {
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                PathTree below = fields.child(name);
+                parser.nextToken();
+                if (below == null) {
+                    parser.skipChildren();
+                } else {
+                    walk(below, fieldOf(shape, name));
+                }
+            }
+        } else if (token == JsonToken.START_ARRAY) {
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                walk(fields, itemOf(shape));
+            }
+        } else if (token != JsonToken.VALUE_NULL && fields.covers(parser.getText())) {
+            replace(shape);
+        }
+    }
+
+    private static Shape fieldOf(Shape shape, String name) {
+        return shape.kind() == Shape.Kind.MAP
+                ? shape.parts().get(0)
+                : Objects.requireNonNullElse(shape.field(name), Shape.UNKNOWN);
+    }
+
+    private static Shape itemOf(Shape shape) {
+        return shape.kind() == Shape.Kind.LIST ? shape.parts().get(0) : Shape.UNKNOWN;
+    }
+
+    private void replace(Shape shape) throws IOException {
+        int start = (int) parser.currentTokenLocation().getByteOffset();
+        JsonNode next;
+        if (!json.keepsTypes() && replacer.isConstant()) {
+            parser.skipChildren().finishToken();
+            next = replacer.isNull() ? NODES.nullNode() : NODES.textNode(replacer.text(""));
+        } else {
+            next = replaced(json.syntax().mapper.readTree(parser), shape);
+        }
+        out.replace(start, (int) parser.currentLocation().getByteOffset(), encoded(next));
+    }
+
+    /** Most replacements are texts, for which a generator would cost more than the rest of the record. */
+    private static byte[] encoded(JsonNode value) {
+        return Utils.utf8(
+                value.isTextual()
+                        ? '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsString(value.textValue())) + '"'
+                        : value.toString());
+    }
+
+    private JsonNode replaced(JsonNode value, Shape shape) throws IOException {
+        if (value.isNull() || (replacer.isNull() && shape.accepts(NODES.nullNode()))) {
+            return NODES.nullNode();
+        }
+        return switch (shape.kind()) {
+            case DECIMAL -> decimal(value, shape.scale());
+            case BYTES -> NODES.binaryNode(replacer.bytes(value.binaryValue()));
+            case TIME -> NODES.numberNode(0);
+            case MAP -> value.isArray() ? NODES.arrayNode() : NODES.objectNode();
+            default -> value.isContainerNode() ? container(value, shape) : fitting(candidates(value, shape), shape);
+        };
+    }
+
+    /** In the three forms of JsonConverter and Debezium. */
+    private JsonNode decimal(JsonNode value, int scale) {
+        if (value.isObject()) {
+            return NODES.objectNode().put("scale", 0).put("value", new byte[1]);
+        }
+        BigInteger unscaled = replacer.unscaled(scale, Integer.MAX_VALUE);
+        return value.isTextual()
+                ? NODES.binaryNode(unscaled.toByteArray())
+                : DecimalNode.valueOf(new BigDecimal(unscaled, scale));
+    }
+
+    /** A name that the schema does not have is data, and goes with its value. */
+    private JsonNode container(JsonNode value, Shape shape) throws IOException {
+        if (value.isArray()) {
+            ArrayNode items = NODES.arrayNode();
+            for (JsonNode item : value) {
+                items.add(replaced(item, itemOf(shape)));
+            }
+            return items;
+        }
+        ObjectNode fields = NODES.objectNode();
+        for (Map.Entry<String, JsonNode> one : value.properties()) {
+            Shape field = shape.field(one.getKey());
+            if (field != null) {
+                fields.set(one.getKey(), replaced(one.getValue(), field));
+            }
+        }
+        return fields;
+    }
+
+    /** The best first. They are made one by one, since the first nearly always fits. */
+    private List<Supplier<JsonNode>> candidates(JsonNode value, Shape shape) {
+        if (value.isBoolean()) {
+            return List.of(() -> NODES.booleanNode(false));
+        }
+        if (value.isNumber()) {
+            return List.of(() -> value.isIntegralNumber()
+                    ? NODES.numberNode(replacer.integer(value.bigIntegerValue(), shape.bits()))
+                    : NODES.numberNode(replacer.fraction()));
+        }
+        String text = value.textValue();
+        Supplier<JsonNode> best = () -> NODES.textNode(shape.maskedText(text, replacer));
+        Supplier<JsonNode> uuid = () -> NODES.textNode(replacer.uuid(text));
+        Supplier<JsonNode> address = () -> NODES.textNode(replacer.text(text) + "@example.com");
+        Supplier<JsonNode> alike = () -> NODES.textNode(replacer.lookAlike(text));
+        return replacer.isConstant() ? List.of(best, address, uuid, alike) : List.of(best, alike, uuid, address);
+    }
+
+    /** If nothing fits, the secret is replaced all the same. */
+    private static JsonNode fitting(List<Supplier<JsonNode>> candidates, Shape shape) {
+        JsonNode best = candidates.get(0).get();
+        if (shape.accepts(best)) {
+            return best;
+        }
+        return Stream.of(
+                        candidates.stream().skip(1).map(Supplier::get),
+                        shape.examples().stream(),
+                        OF_FORMATS.stream().<JsonNode>map(NODES::textNode))
+                .flatMap(Function.identity())
+                .filter(shape::accepts)
+                .findFirst()
+                .orElse(best);
+    }
+}

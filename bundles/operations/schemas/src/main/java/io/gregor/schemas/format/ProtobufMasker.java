@@ -1,0 +1,151 @@
+package io.gregor.schemas.format;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces fields of a message in Protobuf's encoding, and copies the other bytes. Owned by the calling thread. */
+record ProtobufMasker(Replacer replacer) {
+    private static final byte[] NOTHING = {};
+
+    /** Null if the message has none of the fields. */
+    byte @Nullable [] message(Descriptor type, byte[] bytes, PathTree fields, int depth) throws IOException {
+        if (depth > Budget.MAX_DEPTH) {
+            throw new Violation("", "limit: may have " + Budget.MAX_DEPTH + " levels");
+        }
+        Splice out = new Splice(bytes);
+        CodedInputStream in = CodedInputStream.newInstance(bytes);
+        while (!in.isAtEnd()) {
+            int start = in.getTotalBytesRead();
+            int tag = in.readTag();
+            in.skipField(tag);
+            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            if (field == null || !fits(field, WireFormat.getTagWireType(tag))) {
+                ProtobufSchema.requireExtension(type, WireFormat.getTagFieldNumber(tag));
+            }
+            PathTree below = below(field, fields, bytes);
+            byte[] next = below == null
+                    ? null
+                    : field(field, Arrays.copyOfRange(bytes, start, in.getTotalBytesRead()), below, depth);
+            if (next != null) {
+                out.replace(start, in.getTotalBytesRead(), next);
+            }
+        }
+        return out.result();
+    }
+
+    private static boolean fits(FieldDescriptor field, int wireType) {
+        return wireType == field.getLiteType().getWireType()
+                || (field.isPackable() && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    }
+
+    /** What is masked of a field; null if nothing. An extension has no name, and goes with a message that is masked whole. */
+    private static @Nullable PathTree below(@Nullable FieldDescriptor field, PathTree fields, byte[] message)
+            throws IOException {
+        if (field == null) {
+            return fields.isMasked() ? fields : null;
+        }
+        Descriptor owner = field.getContainingType();
+        if (owner.getOptions().getMapEntry()) {
+            return field.getNumber() == 1
+                    ? null
+                    : fields.child(String.valueOf(
+                            DynamicMessage.newBuilder(owner).mergeFrom(message).getField(owner.findFieldByNumber(1))));
+        }
+        if (MessageNode.isJson(owner) || MessageNode.isWrapper(owner)) {
+            return fields;
+        }
+        return fields.child(field.getName());
+    }
+
+    /** Takes and returns one occurrence of a field, with its tag. */
+    private byte @Nullable [] field(@Nullable FieldDescriptor field, byte[] encoded, PathTree fields, int depth)
+            throws IOException {
+        if (field == null || (fields.isMasked() && !field.isRequired() && (replacer.isNull() || field.isMapField()))) {
+            return NOTHING;
+        }
+        if (field.getType() == FieldDescriptor.Type.GROUP) {
+            throw new Violation("." + field.getName(), "protobuf: groups are not supported");
+        }
+        if (field.getType() != FieldDescriptor.Type.MESSAGE) {
+            return scalar(field, encoded, fields);
+        }
+        CodedInputStream in = CodedInputStream.newInstance(encoded);
+        int tag = in.readTag();
+        byte[] next = content(field.getMessageType(), in.readByteArray(), fields, depth + 1);
+        return next == null
+                ? null
+                : Splice.joined(
+                        Splice.joined(Splice.varint(Integer.toUnsignedLong(tag)), Splice.varint(next.length)), next);
+    }
+
+    /** The fields of a timestamp or an amount of money belong together, and an Any may hold a masked field. */
+    private byte @Nullable [] content(Descriptor type, byte[] bytes, PathTree fields, int depth) throws IOException {
+        if (type.getFullName().equals(MessageNode.DECIMAL) && fields.isMasked()) {
+            DynamicMessage.Builder decimal = DynamicMessage.newBuilder(type).mergeFrom(bytes);
+            int scale = (Integer) decimal.getField(type.findFieldByName("scale"));
+            byte[] digits = replacer.unscaled(scale, Integer.MAX_VALUE).toByteArray();
+            return decimal.setField(type.findFieldByName("value"), ByteString.copyFrom(digits))
+                    .build()
+                    .toByteArray();
+        }
+        boolean isWhole = type.getFile().getName().matches("google/(protobuf|type)/.*")
+                && !MessageNode.isJson(type)
+                && !MessageNode.isWrapper(type);
+        boolean isAny = type.getFullName().equals("google.protobuf.Any");
+        return (isWhole && fields.isMasked()) || (isAny && fields.covers(""))
+                ? NOTHING
+                : message(type, bytes, fields, depth);
+    }
+
+    private byte @Nullable [] scalar(FieldDescriptor field, byte[] encoded, PathTree fields) throws IOException {
+        boolean isText =
+                field.getType() == FieldDescriptor.Type.STRING || field.getType() == FieldDescriptor.Type.BYTES;
+        if (!fields.isMasked() && !(isText && fields.covers(Utils.utf8(encoded)))) {
+            return null;
+        }
+        Object original = DynamicMessage.newBuilder(field.getContainingType())
+                .mergeFrom(encoded)
+                .getField(field);
+        Object next = original instanceof List<?> items
+                ? items.stream().map(item -> replacement(field, item)).toList()
+                : replacement(field, original);
+        // The entry of a map is written with a default for its other field, which would replace the key.
+        UnknownFieldSet written = UnknownFieldSet.parseFrom(DynamicMessage.newBuilder(field.getContainingType())
+                .setField(field, next)
+                .buildPartial()
+                .toByteArray());
+        return UnknownFieldSet.newBuilder()
+                .addField(field.getNumber(), written.getField(field.getNumber()))
+                .build()
+                .toByteArray();
+    }
+
+    private Object replacement(FieldDescriptor field, Object original) {
+        return switch (field.getJavaType()) {
+            case STRING -> replacer.text((String) original);
+            case BYTE_STRING -> ByteString.copyFrom(replacer.bytes(((ByteString) original).toByteArray()));
+            case INT -> (int) replacer.integer(BigInteger.valueOf((Integer) original), Integer.SIZE - 1);
+            case LONG -> replacer.integer(BigInteger.valueOf((Long) original), Shape.LONG_BITS);
+            case FLOAT -> (float) replacer.fraction();
+            case DOUBLE -> replacer.fraction();
+            case ENUM -> {
+                List<EnumValueDescriptor> symbols = field.getEnumType().getValues();
+                yield symbols.get(replacer.symbol(
+                        symbols.stream().map(EnumValueDescriptor::getName).toList()));
+            }
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,205 @@
+package io.gregor.schemas.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gregor.schemas.format.CompiledSchema;
+import io.gregor.schemas.format.Format;
+import java.net.URLEncoder;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Asks a registry with Confluent's REST API. A version that is soft-deleted counts as a version, since records that name
+ * it live on. Results fail as those of {@link RegistryHttp}. Shared: any thread; the given executor does the work.
+ */
+public final class RegistryClient {
+    private static final int MAX_REFERENCES = 100;
+    private static final int MAX_EARLIER_VERSIONS = 100;
+    private static final String DELETED = "?deleted=true";
+    private static final Pattern CONTEXT = Pattern.compile("^:\\.[^:]*+:");
+
+    private final RegistryHttp http;
+    private final Executor executor;
+
+    public RegistryClient(RegistryConfig config, Executor executor) {
+        this.http = new RegistryHttp(config, executor);
+        this.executor = executor;
+    }
+
+    /** The latest version; empty if the subject does not exist. */
+    public CompletableFuture<Optional<Registered>> latest(String subject) {
+        return get(path(subject) + "/versions/latest").thenCompose(schema -> compile(schema, subject));
+    }
+
+    /** Empty if the registry says that there is no such schema, or that it is of none of the subjects to which it is bound. */
+    CompletableFuture<Optional<Registered>> find(SchemaId id) {
+        CompletableFuture<Optional<Registered>> found = CompletableFuture.completedFuture(Optional.empty());
+        for (String subject : id.subjects().isEmpty() ? List.of("") : id.subjects()) {
+            found = found.thenCompose(before -> before.isPresent() ? done(before) : find(id, subject));
+        }
+        return found;
+    }
+
+    private CompletableFuture<Optional<Registered>> find(SchemaId id, String subject) {
+        return byId(id, subject).thenCompose(schema -> (schema.isMissingNode() || !id.isBound()
+                        ? done(true)
+                        : isVersion(id, subject, schema))
+                .thenCompose(is -> is ? compile(schema, subject) : done(Optional.empty())));
+    }
+
+    /** A registry from before GUIDs lacks their route, which is a verdict if it has the others. */
+    private CompletableFuture<JsonNode> byId(SchemaId id, String subject) {
+        return get(id.path() + (subject.isEmpty() ? "" : "?subject=" + encoded(subject)))
+                .exceptionallyCompose(fault -> id.guid() != null
+                                && Errors.maybeUnwrapException(fault) instanceof RegistryHttp.NoRouteException
+                        ? get("/schemas/ids/" + Integer.MAX_VALUE).thenApply(any -> RegistryHttp.JSON.missingNode())
+                        : CompletableFuture.failedFuture(fault));
+    }
+
+    /** The registry may have another name for the subject: with its context, or the one that it is an alias of. */
+    private CompletableFuture<Boolean> isVersion(SchemaId id, String subject, JsonNode schema) {
+        if (id.guid() != null) {
+            JsonNode content =
+                    schema.<ObjectNode>deepCopy().retain("schema", "schemaType", "references", "metadata", "ruleSet");
+            return http.call(path(subject) + DELETED, content).thenApply(version -> !version.isMissingNode());
+        }
+        return versions(id.path(), subject).thenCompose(versions -> {
+            List<String> subjects = versions.findValuesAsText("subject");
+            return subjects.contains(subject)
+                    ? done(true)
+                    : get(path(subject) + "/versions/latest" + DELETED)
+                            .thenApply(latest ->
+                                    subjects.contains(latest.path("subject").asText(subject)));
+        });
+    }
+
+    /** The subjects of a schema, each with its version. */
+    private CompletableFuture<JsonNode> versions(String idPath, String subject) {
+        return get(idPath + "/versions" + DELETED + (subject.isEmpty() ? "" : "&subject=" + encoded(subject)));
+    }
+
+    /**
+     * Whether a version before this schema has something, in any of its subjects.
+     *
+     * @param ends the ids and GUIDs of the versions before which nothing counts
+     */
+    CompletableFuture<Boolean> anyEarlier(SchemaId id, Set<String> ends, Predicate<CompiledSchema> has) {
+        String hint = id.subjects().isEmpty() ? "" : id.subjects().get(0);
+        CompletableFuture<String> idPath = id.guid() == null
+                ? done(id.path())
+                : get(id.path() + "/ids")
+                        .thenApply(
+                                ids -> "/schemas/ids/" + ids.path(0).path("id").asInt());
+        return idPath.thenCompose(path -> versions(path, hint)).thenCompose(versions -> {
+            CompletableFuture<Boolean> any = done(false);
+            for (JsonNode own : versions) {
+                String subject = own.path("subject").asText();
+                int version = own.path("version").asInt();
+                any = any.thenCompose(found -> found ? done(true) : anyBefore(subject, version, version, ends, has));
+            }
+            return any;
+        });
+    }
+
+    private CompletableFuture<Boolean> anyBefore(
+            String subject, int version, int first, Set<String> ends, Predicate<CompiledSchema> has) {
+        if (version <= 1 || first - version >= MAX_EARLIER_VERSIONS) {
+            return done(false);
+        }
+        return get(path(subject) + "/versions/" + (version - 1) + DELETED).thenCompose(earlier -> {
+            if (ends.contains(earlier.path("id").asText())
+                    || ends.contains(earlier.path("guid").asText())) {
+                return done(false);
+            }
+            return compile(earlier, subject)
+                    .exceptionallyCompose(
+                            fault -> Errors.maybeUnwrapException(fault) instanceof IllegalArgumentException
+                                    ? done(Optional.empty())
+                                    : CompletableFuture.failedFuture(fault))
+                    .thenCompose(
+                            found -> found.filter(one -> has.test(one.schema())).isPresent()
+                                    ? done(true)
+                                    : anyBefore(subject, version - 1, first, ends, has));
+        });
+    }
+
+    private CompletableFuture<Optional<Registered>> compile(JsonNode schema, String subject) {
+        if (schema.isMissingNode()) {
+            return done(Optional.empty());
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        return references(schema, subject, new HashSet<>(), texts)
+                .thenApplyAsync(
+                        all -> {
+                            String text = schema.required("schema").asText();
+                            return Optional.of(new Registered(
+                                    Format.valueOf(schema.path("schemaType").asText("AVRO"))
+                                            .compile(text, texts, ""),
+                                    text.length()
+                                            + texts.values().stream()
+                                                    .mapToInt(String::length)
+                                                    .sum(),
+                                    schema.path("ruleSet").valueStream().anyMatch(rules -> !rules.isEmpty())));
+                        },
+                        executor);
+    }
+
+    /** Fetches them one after the other, and adds each after its own. A reference lies in the context of its schema. */
+    private CompletableFuture<Void> references(
+            JsonNode schema, String subject, Set<String> begun, Map<String, String> texts) {
+        Matcher context = CONTEXT.matcher(schema.path("subject").asText(subject));
+        String prefix = context.find() ? context.group() : "";
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        for (JsonNode reference : schema.path("references")) {
+            String name = reference.path("name").asText();
+            String given = reference.path("subject").asText();
+            String owner = given.startsWith(":.") ? given : prefix + given;
+            int version = reference.path("version").asInt();
+            all = all.thenCompose(earlier -> {
+                if (begun.size() > MAX_REFERENCES) {
+                    throw new IllegalArgumentException("a schema may have " + MAX_REFERENCES + " references");
+                }
+                return !begun.add(name)
+                        ? CompletableFuture.completedFuture(null)
+                        : get(path(owner) + "/versions/" + version + DELETED).thenCompose(one -> {
+                            if (one.isMissingNode()) {
+                                throw new IllegalArgumentException(
+                                        "it refers to version=" + version + " of subject=" + owner + ", which is gone");
+                            }
+                            return references(one, owner, begun, texts)
+                                    .thenRun(() -> texts.put(
+                                            name, one.required("schema").asText()));
+                        });
+            });
+        }
+        return all;
+    }
+
+    private CompletableFuture<JsonNode> get(String path) {
+        return http.call(path, null);
+    }
+
+    private static <T> CompletableFuture<T> done(T value) {
+        return CompletableFuture.completedFuture(value);
+    }
+
+    private static String path(String subject) {
+        return "/subjects/" + encoded(subject);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    }
+}

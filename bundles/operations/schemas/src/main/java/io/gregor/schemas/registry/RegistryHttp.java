@@ -1,0 +1,150 @@
+package io.gregor.schemas.registry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Suppliers;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to a registry, at the next of its addresses if one fails. No thread waits for a response. Shared: any thread. */
+final class RegistryHttp {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final long LIMIT_S = 5;
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
+    private static final Set<Integer> NO_SUCH_SUBJECT_VERSION_OR_SCHEMA = Set.of(40401, 40402, 40403, 40404, 40406);
+
+    private final RegistryConfig config;
+    private final Executor executor;
+
+    /** Its thread ends when it is collected. */
+    private final Supplier<HttpClient> http;
+
+    /** The place of the address that has responded last. */
+    private volatile int current;
+
+    /** The registry has no such route. So says a proxy too, and a wrong address. */
+    static final class NoRouteException extends UncheckedIOException {
+        private static final long serialVersionUID = 1;
+
+        NoRouteException(String message) {
+            super(message, new IOException(message));
+        }
+    }
+
+    RegistryHttp(RegistryConfig config, Executor executor) {
+        this.config = config;
+        this.executor = executor;
+        this.http = Suppliers.memoize(() -> {
+            HttpClient.Builder builder =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(executor);
+            return (config.tls() == null ? builder : builder.sslContext(config.tls())).build();
+        });
+    }
+
+    /**
+     * Yields a missing node if the registry says that there is no such thing. Fails with an UncheckedIOException if that
+     * may pass, and with an IllegalArgumentException if it will not.
+     */
+    CompletableFuture<JsonNode> call(String path, @Nullable JsonNode posted) {
+        if (config.urls().isEmpty()) {
+            return CompletableFuture.failedFuture(new NoRouteException(RegistryConfig.NONE));
+        }
+        return call(path, posted, current, config.urls().size());
+    }
+
+    private CompletableFuture<JsonNode> call(String path, @Nullable JsonNode posted, int address, int left) {
+        return send(config.urls().get(address), path, posted)
+                .thenApply(result -> {
+                    current = address;
+                    return result;
+                })
+                .exceptionallyCompose(fault -> left > 1
+                                && Errors.maybeUnwrapException(fault) instanceof UncheckedIOException
+                        ? call(path, posted, (address + 1) % config.urls().size(), left - 1)
+                        : CompletableFuture.failedFuture(fault));
+    }
+
+    private CompletableFuture<JsonNode> send(String url, String path, @Nullable JsonNode posted) {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        return CompletableFuture.supplyAsync(http, executor)
+                .thenCompose(client -> {
+                    var sent = client.sendAsync(
+                            request(url + path, posted),
+                            HttpResponse.BodyHandlers.ofByteArrayConsumer(
+                                    part -> part.filter(more -> body.size() < MAX_RESPONSE_BYTES)
+                                            .ifPresent(body::writeBytes)));
+                    return sent.copy()
+                            .orTimeout(LIMIT_S, TimeUnit.SECONDS)
+                            .whenComplete((response, fault) -> sent.cancel(true));
+                })
+                .handleAsync(
+                        (response, fault) -> {
+                            if (fault != null) {
+                                throw failure(
+                                        path, Errors.maybeUnwrapException(fault).toString());
+                            }
+                            return result(path, response.statusCode(), body.toByteArray());
+                        },
+                        executor);
+    }
+
+    private HttpRequest request(String url, @Nullable JsonNode posted) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Accept", "application/json");
+        if (!config.authorization().value().isEmpty()) {
+            request.header("Authorization", config.authorization().value());
+        }
+        if (posted != null) {
+            request.header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(posted.toString()));
+        }
+        return request.build();
+    }
+
+    /** The 404 of a proxy or of a wrong address must not make good records bad. */
+    private static JsonNode result(String path, int status, byte[] body) {
+        if (body.length >= MAX_RESPONSE_BYTES) {
+            throw new IllegalArgumentException("it has more than " + MAX_RESPONSE_BYTES + " bytes");
+        }
+        JsonNode result = parse(body);
+        if (status == HttpURLConnection.HTTP_OK && !result.isMissingNode()) {
+            return result;
+        }
+        if (NO_SUCH_SUBJECT_VERSION_OR_SCHEMA.contains(result.path("error_code").asInt())) {
+            return JSON.missingNode();
+        }
+        String what = "status=" + status + (result.isMissingNode() ? " without JSON" : "");
+        throw status == HttpURLConnection.HTTP_NOT_FOUND
+                ? new NoRouteException(message(path, what))
+                : failure(path, what);
+    }
+
+    private static JsonNode parse(byte[] body) {
+        try {
+            return JSON.readTree(body);
+        } catch (IOException other) {
+            return JSON.missingNode();
+        }
+    }
+
+    private static UncheckedIOException failure(String path, String what) {
+        return new UncheckedIOException(message(path, what), new IOException(what));
+    }
+
+    private static String message(String path, String what) {
+        return "the registry fails at path=" + path + ": " + what + "; check it and " + RegistryConfig.PREFIX + "*";
+    }
+}

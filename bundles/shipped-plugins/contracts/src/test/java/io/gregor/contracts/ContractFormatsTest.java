@@ -1,0 +1,107 @@
+package io.gregor.contracts;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.api.shell.Rows;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+class ContractFormatsTest extends ContractsFixture {
+    private static final Path FILES = Path.of("src/test/resources/formats");
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/formats/cases.csv", delimiter = '|')
+    void valueGetsItsVerdict(String options, String value, String expected) throws Exception {
+        String[] words = Stream.of((options + " --mode reject").split(" (?=--)", -1))
+                .map(option -> option.replaceFirst(" ", "="))
+                .toArray(String[]::new);
+        if (expected.startsWith("refused: ")) {
+            assertThatThrownBy(() -> set(FILES, words)).hasMessageContaining(expected.substring("refused: ".length()));
+            return;
+        }
+        set(FILES, words);
+
+        assertThat(verdict(URLDecoder.decode(value, ISO_8859_1).getBytes(ISO_8859_1)))
+                .contains(expected);
+    }
+
+    @Test
+    void longTextsGetTheVerdictOfTheSpecification(@TempDir Path folder) throws Exception {
+        Files.writeString(
+                folder.resolve("s.json"),
+                "{\"properties\":{\"text\":{\"pattern\":\"^([A-Za-z0-9]|\\\\s)*$\"},\"uri\":{\"format\":\"uri\"}}}");
+        set(folder, "--json-schema=s.json", "--mode=reject");
+        String text = "word ".repeat(10_000);
+
+        assertThat(verdict(Utils.utf8(
+                        "{\"text\":\"" + text + "\",\"uri\":\"data:a/b;base64," + "A".repeat(200_000) + "\"}")))
+                .isEqualTo("passes");
+        assertThat(verdict(Utils.utf8("{\"text\":\"" + text + "?\"}"))).contains("rule=pattern");
+    }
+
+    @Test
+    void schemaOfAMebibyteFitsIntoTheSettingsOfATopic(@TempDir Path folder) throws Exception {
+        Random random = new Random(1);
+        String fields = IntStream.range(0, 7_500)
+                .mapToObj(i ->
+                        "    {\"name\": \"field_%d_%d\", \"type\": [\"null\", \"string\"], \"default\": null, \"doc\": \"What the column %d of this table has had\"}"
+                                .formatted(i, random.nextInt(1_000_000), random.nextInt(1_000)))
+                .collect(Collectors.joining(",\n", "{\"type\": \"record\", \"name\": \"Wide\", \"fields\": [\n", "]}"));
+        assertThat(fields.length()).isBetween(900_000, 1 << 20);
+        Files.writeString(folder.resolve("wide.avsc"), fields);
+
+        set(folder, "--avro=wide.avsc", "--mode=reject");
+
+        assertThat(settings.values()).hasSizeGreaterThan(3).allMatch(value -> value.length() <= Short.MAX_VALUE);
+        assertThat(verdict(new byte[7_500])).isEqualTo("passes");
+        set(FILES, "--avro=double.avsc");
+        assertThat(settings).hasSize(3);
+    }
+
+    @Test
+    void rulesOfTheFirstVersionKeepTheirVerdictsUntilTheyAreSetAgain() throws Exception {
+        set(FILES, "--protobuf=order.proto", "--mode=reject");
+        settings.put(ContractKeys.RULES, "has(value.email)");
+        set(FILES, "--mode=reject");
+        assertThat(verdict(new byte[0])).isEqualTo("passes");
+
+        settings.put(ContractKeys.RULES, "value.count < 10");
+        assertThat(verdict(new byte[0])).contains("attribute-not-found");
+
+        set(FILES, "--rule=value.count < 10");
+        assertThat(verdict(new byte[0])).isEqualTo("passes");
+    }
+
+    @Test
+    void trialCountsRecentRecordsAndSaysWhatIsReplacedOrLooksWrong() throws Exception {
+        Stream.of("{\"amount\":1}", "{\"amount\":-1}")
+                .forEach(value -> cluster.append(new ProducerRecord<>("orders", Utils.utf8(value))));
+        assertThat(set(FILES, "--rule=value.amount > 0"))
+                .containsAllEntriesOf(Map.of("tried", 2, "violating", 1))
+                .doesNotContainKeys("warnings", "examples");
+
+        Map<String, Object> typo = set(FILES, "--rule=value.amuont > 0", "--dry-run");
+
+        assertThat(((Rows) typo.get("warnings")).cells().toString())
+                .contains("the nearest is value.amount", "each of the recent records");
+        assertThat(((Rows) typo.get("examples")).cells()).hasSize(2);
+        assertThat(((Rows) set(FILES, "--protobuf=order.proto", "--rule=none").get("warnings"))
+                        .cells()
+                        .toString())
+                .contains("buf.validate");
+    }
+}

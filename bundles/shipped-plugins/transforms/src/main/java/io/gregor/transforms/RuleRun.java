@@ -1,0 +1,131 @@
+package io.gregor.transforms;
+
+import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.TypedBatch;
+import io.gregor.api.schemas.UndecidedException;
+import io.gregor.api.schemas.UndecidedException.Why;
+import org.jspecify.annotations.Nullable;
+
+/** One rule on some records, and what it has met. Owned by the thread of the call. */
+final class RuleRun {
+    private final Transform rule;
+    private final TypedBatch batch;
+    private final Consequences consequences;
+    private int hits;
+    private int unreadable;
+    private boolean isBlocked;
+    private @Nullable FilteredRecord example;
+    private @Nullable String problem;
+
+    RuleRun(Transform rule, TypedBatch batch, Consequences consequences) {
+        this.rule = rule;
+        this.batch = batch;
+        this.consequences = consequences;
+    }
+
+    /** Runs the rule on a record. Returns whether further rules see it. */
+    boolean keeps(FilteredRecord record, Action.Scene scene) {
+        Action.Effect effect;
+        try {
+            effect = rule.action().on(record, batch.typed(record), scene);
+        } catch (UndecidedException undecided) {
+            return undecided(record, undecided);
+        } catch (BadRecordException bad) {
+            return unreadable(record, bad.reason());
+        } catch (RuntimeException ofAnotherForm) {
+            // Its message could quote the record.
+            return unreadable(record, "it is not of the form that Connect's converter and transforms need");
+        }
+        if (Action.NONE.equals(effect)) {
+            return true;
+        }
+        hits++;
+        example = problem == null ? record : example;
+        if (rule.mode() == Transform.Mode.OBSERVE) {
+            return true;
+        }
+        if (effect.removes()) {
+            consequences.remove(record);
+        } else {
+            effect.change().run();
+        }
+        return !effect.removes();
+    }
+
+    private boolean unreadable(FilteredRecord record, String reason) {
+        unreadable++;
+        note(record, reason);
+        if (rule.mode() == Transform.Mode.OBSERVE || rule.ifUnreadable() == Transform.Unreadable.PASS) {
+            return true;
+        }
+        if (rule.ifUnreadable() == Transform.Unreadable.SKIP) {
+            consequences.remove(record);
+        } else {
+            isBlocked |= rule.direction() == Direction.READ;
+            consequences.fail(
+                    record,
+                    "record " + record.offset() + " cannot be read by transform=" + rule.name() + ": " + reason);
+        }
+        return false;
+    }
+
+    /** The record may be sound, so it is skipped only if the operator has said so. */
+    private boolean undecided(FilteredRecord record, UndecidedException cause) {
+        String reason = cause.getMessage()
+                + (cause.why() == Why.LOST_FIELD
+                        ? "; mask its new name, and add --accept-schema with that schema to transform:set"
+                        : "");
+        if (rule.mode() == Transform.Mode.OBSERVE
+                || (cause.why() == Why.UNUSABLE_SCHEMA && rule.unreadable() != null)) {
+            return unreadable(record, reason);
+        }
+        if (cause.why() != Why.BATCH_TOO_LARGE) {
+            note(record, reason);
+            isBlocked = true;
+        }
+        if (cause.why() == Why.UNAVAILABLE || cause.why() == Why.BATCH_TOO_LARGE) {
+            consequences.postpone(record, cause);
+        } else {
+            consequences.fail(
+                    record, "transform=" + rule.name() + " stops at record " + record.offset() + ": " + reason);
+        }
+        return false;
+    }
+
+    /** The record that blocks a client tells most. */
+    private void note(FilteredRecord record, String reason) {
+        if (!isBlocked) {
+            example = record;
+            problem = reason;
+        }
+    }
+
+    Transform rule() {
+        return rule;
+    }
+
+    int hits() {
+        return hits;
+    }
+
+    int unreadable() {
+        return unreadable;
+    }
+
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** One with a problem, or else the last hit; null if the rule has done nothing. */
+    @Nullable
+    FilteredRecord example() {
+        return example;
+    }
+
+    /** That of the example. It quotes nothing of the record. */
+    @Nullable
+    String problem() {
+        return problem;
+    }
+}

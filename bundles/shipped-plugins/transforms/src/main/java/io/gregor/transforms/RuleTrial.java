@@ -1,0 +1,231 @@
+package io.gregor.transforms;
+
+import static java.util.Objects.requireNonNull;
+
+import io.gregor.api.cluster.ClusterMetadata;
+import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.schemas.BadRecordException;
+import io.gregor.api.schemas.FieldPath;
+import io.gregor.api.schemas.FieldPath.Part;
+import io.gregor.api.schemas.Mask;
+import io.gregor.api.schemas.Reading;
+import io.gregor.api.schemas.TypedBatch;
+import io.gregor.api.schemas.TypedRecords;
+import io.gregor.api.schemas.UndecidedException;
+import io.gregor.api.shell.Rows;
+import io.gregor.rules.CopiedRecord;
+import io.gregor.rules.RecentRecords;
+import io.gregor.rules.RuleReport;
+import io.gregor.rules.Words;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.utils.Utils;
+
+/** Runs a rule over a topic's recent records, before it is stored. Owned by the thread of the command. */
+final class RuleTrial implements RuleOptions.Evidence {
+    private static final int EXAMPLES = 3;
+    private static final int SHOWN_CHARS = 300;
+
+    /** Stands for a reader who is not exempt. */
+    private static final KafkaPrincipal READER = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "(any reader)");
+
+    private final TypedRecords typed;
+    private final ClusterMetadata.Topic topic;
+    private final RecentRecords recent;
+
+    /** Notes what would become of records. */
+    private static final class Fates implements Consequences {
+        final IdentityHashMap<FilteredRecord, String> ofRecords = new IdentityHashMap<>();
+
+        @Override
+        public void remove(FilteredRecord record) {
+            ofRecords.put(record, "(left out)");
+        }
+
+        @Override
+        public void fail(FilteredRecord record, String reason) {
+            ofRecords.put(record, "(error)");
+        }
+
+        @Override
+        public void postpone(FilteredRecord record, UndecidedException cause) {
+            ofRecords.put(record, "(delayed)");
+        }
+    }
+
+    RuleTrial(TypedRecords typed, ClusterMetadata.Topic topic, RecentRecords recent) {
+        this.typed = typed;
+        this.topic = topic;
+        this.recent = recent;
+    }
+
+    @Override
+    public List<Boolean> presence(FieldPath path) {
+        List<CopiedRecord> records = recent.copies();
+        TypedBatch batch = open(Reading.OF_TOPIC.withFields(List.of(path)), records);
+        List<Boolean> all = new ArrayList<>();
+        for (CopiedRecord record : records) {
+            try {
+                if ((path.part() == Part.KEY ? record.key() : record.value()) != null) {
+                    all.add(batch.typed(record).has(path));
+                }
+            } catch (BadRecordException | UndecidedException unreadable) {
+                // The trial counts this record.
+            }
+        }
+        return all;
+    }
+
+    private TypedBatch open(Reading reading, List<CopiedRecord> records) {
+        TypedBatch batch = typed.open(reading, topic.name(), READER, records);
+        batch.ready().toCompletableFuture().join();
+        return batch;
+    }
+
+    private RuleRun run(Transform rule, List<CopiedRecord> records, Fates fates) {
+        Transform applied = new Transform(
+                rule.name(), rule.direction(), Transform.Mode.APPLY, rule.clients(), rule.unreadable(), rule.action());
+        RuleRun run = new RuleRun(applied, open(rule.action().reading(), records), fates);
+        for (CopiedRecord record : records) {
+            var unused = run.keeps(
+                    record, new Action.Scene(topic.name(), record.original().partition(), READER));
+        }
+        return run;
+    }
+
+    /** How many recent records the rule hits. */
+    int hits(Transform rule) {
+        return run(rule, recent.copies(), new Fates()).hits();
+    }
+
+    /**
+     * Throws an IllegalArgumentException if the rule cannot work.
+     *
+     * @param earlier the rules that run before it
+     */
+    void run(Transform rule, List<Transform> earlier, boolean showsRecords, RuleReport report) {
+        List<CopiedRecord> records = recent.copies();
+        earlier.stream()
+                .filter(one -> one.mode() == Transform.Mode.APPLY && one.action() instanceof ConnectChain)
+                .forEach(one -> run(one, records, new Fates()));
+        TypedRecords.Review review = typed.review(rule.action().reading(), topic.name(), records);
+        Map<CopiedRecord, String> before = new LinkedHashMap<>();
+        if (showsRecords) {
+            TypedBatch batch =
+                    open(Reading.OF_TOPIC.withFields(List.of(new FieldPath(Part.VALUE, List.of()))), records);
+            records.forEach(record -> before.put(record, shown(batch, record)));
+        }
+        Fates fates = new Fates();
+        RuleRun run = run(rule, records, fates);
+        report.with("ifUnreadable", Words.of(rule.ifUnreadable()))
+                .with("tombstones", tombstones(rule, report))
+                .with("tried", records.size())
+                .with("hits", run.hits())
+                .with("unreadable", run.unreadable());
+        recent.caveat().ifPresent(report::warn);
+        Stream.of(review.mistakes(), review.warnings()).flatMap(List::stream).forEach(report::warn);
+        if (run.isBlocked() || run.unreadable() > 0) {
+            String fate = run.isBlocked() || rule.ifUnreadable() == Transform.Unreadable.FAIL
+                    ? "clients get an error for"
+                    : rule.ifUnreadable() == Transform.Unreadable.SKIP ? "the rule skips" : "the rule passes unchanged";
+            report.warn(fate + " some of the recent records: " + run.problem());
+        } else if (run.hits() == 0 && records.stream().anyMatch(record -> record.value() != null)) {
+            report.warn("the rule hits none of the recent records");
+        }
+        if (showsRecords) {
+            report.show(examples(before, fates));
+        }
+    }
+
+    /** The newest records that the rule would change, each before and after. */
+    private Rows examples(Map<CopiedRecord, String> before, Fates fates) {
+        List<CopiedRecord> records = new ArrayList<>(before.keySet());
+        TypedBatch batch = open(Reading.OF_TOPIC.withFields(List.of(new FieldPath(Part.VALUE, List.of()))), records);
+        Collections.reverse(records);
+        Rows rows = new Rows("PART=partition", "OFFSET", "WHEN", "RECORD");
+        for (CopiedRecord record : records) {
+            String after = fates.ofRecords.getOrDefault(record, shown(batch, record));
+            if (rows.cells().size() < 2 * EXAMPLES && !after.equals(before.get(record))) {
+                int start = firstDifference(requireNonNull(before.get(record)), after);
+                rows.add(
+                        record.original().partition(),
+                        record.offset(),
+                        "before",
+                        cut(requireNonNull(before.get(record)), start));
+                rows.add(record.original().partition(), record.offset(), "after", cut(after, start));
+            }
+        }
+        return rows;
+    }
+
+    private static int firstDifference(String one, String other) {
+        return Math.max(0, Arrays.mismatch(one.toCharArray(), other.toCharArray()) - SHOWN_CHARS / 2);
+    }
+
+    private static String cut(String text, int start) {
+        int end = Math.min(text.length(), start + SHOWN_CHARS);
+        return (start > 0 ? "…" : "") + text.substring(start, end) + (end < text.length() ? "…" : "");
+    }
+
+    private static String shown(TypedBatch batch, CopiedRecord record) {
+        StringBuilder text = new StringBuilder(record.key() == null ? "" : "key=" + Utils.utf8(record.key()) + " ");
+        record.headers()
+                .forEach(header -> text.append("headers." + header.key() + "="
+                        + (header.value() == null ? null : Utils.utf8(header.value())) + " "));
+        try {
+            return text.append(batch.typed(record).json(Part.VALUE)).toString();
+        } catch (BadRecordException | UndecidedException unreadable) {
+            return text.append(record.value() == null ? null : Utils.utf8(record.value()))
+                    .toString();
+        }
+    }
+
+    /** Says what becomes of them, and warns where a consumer's table would keep a deleted key. */
+    private String tombstones(Transform rule, RuleReport report) {
+        boolean isCompacted = topic.settings()
+                        .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
+                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT)
+                || recent.all().stream().anyMatch(record -> record.value() == null);
+        Mask mask = rule.action().reading().mask();
+        if (isCompacted
+                && !(mask.replacement() instanceof Mask.Hash)
+                && mask.paths().stream().anyMatch(path -> path.part() == Part.KEY)) {
+            String danger =
+                    "different keys become the same, so compaction and consumers' tables keep only one of their records; use --hash";
+            if (rule.direction() == Direction.WRITE) {
+                throw new IllegalArgumentException(danger);
+            }
+            report.warn(danger);
+        }
+        if (isCompacted && rule.action() instanceof ConnectChain chain && chain.takesKeyFromValue()) {
+            report.warn(
+                    "a tombstone keeps its key, since it has no value to take one from, and so no longer deletes its record");
+        }
+        if (rule.action() instanceof MaskAction) {
+            return "pass";
+        }
+        if (rule.action() instanceof Hide hide && hide.tombstones() == null && !hide.readsOnlyValues()) {
+            return "by the condition";
+        }
+        Fates fates = new Fates();
+        run(rule, List.of(new CopiedRecord(new ConsumerRecord<>(topic.name(), 0, 0, null, null))), fates);
+        if (isCompacted
+                && !fates.ofRecords.isEmpty()
+                && rule.action() instanceof Hide hide
+                && hide.tombstones() == null) {
+            report.warn(
+                    "tombstones are hidden, so deleted records stay in consumers' tables; --tombstones pass shows them, with"
+                            + " their keys, to all readers");
+        }
+        return fates.ofRecords.isEmpty() ? "pass" : "hide";
+    }
+}

@@ -1,0 +1,90 @@
+package io.gregor.transforms;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gregor.api.shell.CommandCall;
+import io.gregor.rules.RuleJson;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of a topic as they are stored, in the order in which they were made. A change leaves the others' texts alone. Immutable. */
+record TopicRules(List<Stored> all) {
+    static final ConfigDef KEYS = keys();
+
+    /** The fields that say what a rule does. */
+    static final List<String> SHOWN = List.of("mask", "as", "hide", "connect", "tombstones", "unreadable", "accept");
+
+    record Stored(Direction direction, String name, RuleJson json) {}
+
+    private static ConfigDef keys() {
+        ConfigDef keys = new ConfigDef();
+        Stream.of(Direction.values())
+                .forEach(direction ->
+                        direction.definition().configKeys().values().forEach(keys::define));
+        return keys;
+    }
+
+    static TopicRules of(Map<String, String> settings) {
+        return new TopicRules(Stream.of(Direction.values())
+                .flatMap(direction -> RuleJson.parse(settings.getOrDefault(direction.key(), "{}"))
+                        .fields()
+                        .propertyStream()
+                        .map(rule -> new Stored(direction, rule.getKey(), RuleJson.of(rule.getValue()))))
+                .toList());
+    }
+
+    /** Stores what a function makes of the rules. It is called again if somebody else has changed them meanwhile. */
+    static String change(CommandCall call, String topic, UnaryOperator<TopicRules> change) {
+        return call.changeTopic(topic, KEYS, stored -> {
+            Map<String, @Nullable String> values = change.apply(of(stored)).settings();
+            values.entrySet()
+                    .removeIf(
+                            one -> Objects.equals(one.getValue(), stored.get(one.getKey())) && one.getValue() == null);
+            if (call.has("--force")) {
+                values.put("gregor.force", "true");
+            }
+            return values;
+        });
+    }
+
+    private Map<String, @Nullable String> settings() {
+        Map<String, @Nullable String> values = new HashMap<>();
+        for (Direction direction : Direction.values()) {
+            ObjectNode rules = JsonNodeFactory.instance.objectNode();
+            all.stream()
+                    .filter(rule -> rule.direction() == direction)
+                    .forEach(rule -> rules.set(rule.name(), rule.json().fields()));
+            values.put(direction.key(), rules.isEmpty() ? null : rules.toString());
+        }
+        return values;
+    }
+
+    Optional<Stored> named(String name) {
+        return all.stream().filter(rule -> rule.name().equals(name)).reduce((one, other) -> {
+            throw new IllegalArgumentException(
+                    "rule=" + name + " exists on read and on write; rename one with topic:set");
+        });
+    }
+
+    /** A rule of that name keeps its place. */
+    TopicRules with(Stored rule) {
+        List<Stored> next = new ArrayList<>(all);
+        named(rule.name()).ifPresentOrElse(before -> next.set(next.indexOf(before), rule), () -> next.add(rule));
+        return new TopicRules(next);
+    }
+
+    TopicRules without(String name) {
+        Stored gone = named(name)
+                .orElseThrow(() -> new IllegalArgumentException("rule=" + name + " must be one of "
+                        + all.stream().map(Stored::name).toList()));
+        return new TopicRules(all.stream().filter(rule -> !rule.equals(gone)).toList());
+    }
+}

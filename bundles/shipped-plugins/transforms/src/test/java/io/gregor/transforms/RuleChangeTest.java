@@ -1,0 +1,204 @@
+package io.gregor.transforms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.shell.Rows;
+import io.gregor.shared.layout.LayoutKeys;
+import io.gregor.testing.FakeCommandCall;
+import io.gregor.testing.FakeFetchedRecords;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code transform:set} says, and what it leaves of earlier rules. */
+class RuleChangeTest extends TransformsFixture {
+    private static final String ROW =
+            "{\"schema\":{\"type\":\"struct\",\"fields\":[{\"field\":\"%1$s\",\"type\":\"string\"}]},\"payload\":{\"%1$s\":\"4111\"}}";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            {"card":{"number":"1"}}                    | --mask=card.nubmer   | the nearest is value.card.number
+            {"card":{"number":"1"}}                    | --mask=number        | the nearest is value.card.number
+            {"age":1}                                  | --hide=value.agee<2  | the nearest is value.age
+            {"age":1}                                  | --hide=value.age=2   | hits none of the recent records
+            {"before":null,"after":{"card":"1"}}       | --mask=after.card    | mask value.*.card
+            {"card":"41111111","note":"pay 41111111"}  | --mask=card          | also elsewhere in the value
+            card=1                                     | --mask=card          | the rule skips some
+            """)
+    void trialWarnsOfARuleThatProtectsTooLittle(String value, String option, String warning)
+            throws InterruptedException {
+        stored.add(value);
+
+        assertThat(warnings("r", option)).contains(warning).doesNotContain("41111111");
+    }
+
+    @Test
+    void trialCountsAndShowsRecordsOnlyInADryRun() throws InterruptedException {
+        stored.addAll(List.of("{\"card\":1}", "{\"other\":1}"));
+
+        assertThat(set("r", "--mask=card"))
+                .containsAllEntriesOf(
+                        Map.of("tried", 2, "hits", 1, "unreadable", 0, "ifUnreadable", "skip", "tombstones", "pass"))
+                .doesNotContainKeys("warnings", "examples", "replaces");
+        Map<String, Object> other = set("r", "--mask=other", "--dry-run");
+
+        assertThat(other).containsEntry("replaces", "mask=card");
+        assertThat(((Rows) other.get("warnings")).cells().toString()).contains("no longer masks card");
+        assertThat(((Rows) other.get("examples")).cells())
+                .extracting(row -> row.get(3))
+                .containsExactly("{\"other\":1}", "{\"other\":\"***\"}");
+    }
+
+    @Test
+    void userWhoMayNotReadLearnsNothingOfTheRecords() throws InterruptedException {
+        cluster.append(new ProducerRecord<>("t", Utils.utf8("{\"card\":1}")));
+        cluster.deny(new KafkaPrincipal("User", "eve"), AclOperation.READ, ResourceType.TOPIC, "t");
+        FakeCommandCall call = FakeCommandCall.of("t", "r", "--mask=card", "--dry-run")
+                .by("eve")
+                .allow(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, "t");
+
+        Map<String, Object> result = new TransformCommands(transforms, cluster, cluster).set(call);
+
+        assertThat(result).containsEntry("tried", 0).doesNotContainKey("examples");
+        assertThat(((Rows) result.get("warnings")).cells().toString()).contains("was not tried");
+    }
+
+    @Test
+    void operatorChoosesWhatBecomesOfTombstones() throws InterruptedException {
+        settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, "compact");
+        assertThat(warnings("own", "--hide=value.tenant!={user}")).contains("tombstones are hidden");
+        assertThat(read("bob", (String) null)).isEmpty();
+
+        assertThat(warnings("own", "--tombstones=pass")).isEmpty();
+        assertThat(read("bob", null, "{\"tenant\":\"eve\"}")).containsExactly((String) null);
+    }
+
+    @Test
+    void keysAndHeadersAreMaskedAlsoInTombstonesButNeverMergedOnWrite() throws InterruptedException {
+        settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, "compact");
+        assertThatThrownBy(() -> set("r", "--mask=key", "--on=write")).hasMessageContaining("use --hash");
+        set("r", "--mask=key", "--mask=headers.x.token", "--keep-last=1");
+        List<Header> headers =
+                List.of(new RecordHeader("x.token", Utils.utf8("abc")), new RecordHeader("other", Utils.utf8("abc")));
+
+        FakeFetchedRecords records = read(FakeFetchedRecords.of("t")
+                .add(new ProducerRecord<>("t", 0, "ann", null, headers))
+                .add(new ProducerRecord<>("t", 0, "ann", "no JSON", headers)));
+
+        assertThat(records.passed())
+                .extracting(one -> Utils.utf8(one.key())
+                        + one.header("x.token").orElseThrow()
+                        + one.header("other").orElseThrow())
+                .containsExactly("**n**cabc", "**n**cabc");
+    }
+
+    @Test
+    void keyIsAFieldOfValuesThatHaveOne() throws InterruptedException {
+        stored.add("{\"key\":\"a\"}");
+        set("r", "--mask=key");
+
+        FilteredRecord record = read(FakeFetchedRecords.of("t").add(new ProducerRecord<>("t", "id", stored.get(0))))
+                .passed()
+                .get(0);
+
+        assertThat(Utils.utf8(record.key()) + Utils.utf8(record.value())).isEqualTo("id{\"key\":\"***\"}");
+    }
+
+    @Test
+    void envelopeThatHasLostAMaskedFieldStopsReadersUntilTheOperatorDecides() throws InterruptedException {
+        stored.add(ROW.formatted("card"));
+        set("r", "--mask=card");
+        stored.add(ROW.formatted("pan"));
+        set("r", "--mask=card");
+        assertThat(readRows().refusedFrom().orElseThrow())
+                .matches(stop -> stop.offset() == 1 && stop.error() == Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(metrics.metric("transform_records", "topic=t", "rule=r", "result=blocked"))
+                .isEqualTo(1);
+
+        set("r", "--mask=card", "--mask=pan", "--accept-schema=inline");
+
+        assertThat(readRows().values()).hasSize(2).noneMatch(value -> value.contains("4111"));
+    }
+
+    @Test
+    void fieldThatCameLaterIsWatchedForARenameToo() throws InterruptedException {
+        stored.add(ROW.formatted("id"));
+        assertThat(warnings("r", "--mask=card")).contains("set the rule again");
+        stored.add(ROW.formatted("card"));
+        assertThat(warnings("r", "--mask=card")).doesNotContain("set the rule again");
+        stored.clear();
+        stored.addAll(List.of(ROW.formatted("card"), ROW.formatted("pan")));
+
+        assertThat(readRows().refusedFrom().orElseThrow().offset()).isEqualTo(1);
+    }
+
+    @Test
+    void fieldOfOneOfSeveralKindsOfRecordsStopsNobody() throws InterruptedException {
+        stored.addAll(List.of(ROW.formatted("card"), ROW.formatted("id"), ROW.formatted("card")));
+        set("r", "--mask=card");
+
+        assertThat(readRows().values()).hasSize(3);
+    }
+
+    /** The first row is older than each rule, and the others are newer. */
+    private FakeFetchedRecords readRows() {
+        FakeFetchedRecords records = FakeFetchedRecords.of("t");
+        records.add(new ProducerRecord<>("t", 0, 0L, "key", stored.get(0)));
+        stored.stream().skip(1).forEach(row -> records.add(new ProducerRecord<>("t", 0, Long.MAX_VALUE, "key", row)));
+        return read(records);
+    }
+
+    @Test
+    void unreadableRecordIsCountedWhetherItIsSkippedOrFails() throws InterruptedException {
+        set("r", "--mask=card");
+        assertThat(read("bob", "text", "{}")).containsExactly("{}");
+        assertThat(metrics.metric("transform_records", "topic=t", "rule=r", "result=skipped"))
+                .isEqualTo(1);
+
+        set("r", "--unreadable=fail");
+
+        assertThat(read(FakeFetchedRecords.of("t", "text")).refusal()).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(transforms.tally.sums(Transforms.Column.UNREADABLE, note -> {}))
+                .containsEntry("t/r", 2L);
+    }
+
+    @Test
+    void hashWithoutItsKeyIsRefusedAndShowsNothing() throws InterruptedException {
+        set("r", "--mask=card", "--hash");
+        node.unset(Transforms.HASH_KEY);
+
+        assertThat(read(FakeFetchedRecords.of("t", "{\"card\":1}")).refusal()).isEqualTo(Errors.REPLICA_NOT_AVAILABLE);
+        assertThatThrownBy(() -> set("other", "--mask=card", "--hash")).hasMessageContaining(Transforms.HASH_KEY);
+        assertThatThrownBy(() -> node.set(Transforms.HASH_KEY, "short")).hasMessageContaining("16 characters");
+    }
+
+    @Test
+    void ruleOfTheFirstVersionShowsNoMoreAndIsNotRewritten() throws InterruptedException {
+        String first = "\"old\":{\"mask\":[\"value.card\",\"key\"],\"except\":\"User:alice\"}";
+        settings.put(Direction.READ.key(), "{" + first + "}");
+        settings.putAll(Map.of(LayoutKeys.VALUE.key("format"), "avro", LayoutKeys.VALUE.key("schema"), "\"string\""));
+        set("new", "--hide=key=7");
+        set("old", "--except=User:alice");
+
+        assertThat(settings.get(Direction.READ.key())).startsWith("{" + first + ",");
+        assertThat(read("bob", "\2a", "{\"a\":NaN}", "{\"a\":1,\"a\":2}")).isEmpty();
+        assertThat(read("bob", "\0\0\0\0\7{\"value\":{\"card\":1},\"card\":2,\"key\":3}"))
+                .containsExactly("\0\0\0\0\7{\"value\":{\"card\":\"***\"},\"card\":2,\"key\":\"***\"}");
+    }
+}

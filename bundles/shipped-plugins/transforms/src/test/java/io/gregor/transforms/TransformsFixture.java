@@ -1,0 +1,79 @@
+package io.gregor.transforms;
+
+import io.gregor.api.shell.Rows;
+import io.gregor.schemas.Schemas;
+import io.gregor.testing.FakeCluster;
+import io.gregor.testing.FakeCommandCall;
+import io.gregor.testing.FakeFetchedRecords;
+import io.gregor.testing.FakeNodeSettings;
+import io.gregor.testing.FakePluginMetrics;
+import io.gregor.testing.FakeWrittenRecords;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.AfterEach;
+
+/** The plugin on the real typed records, in a fake cluster that has the topic {@code t}. */
+abstract class TransformsFixture {
+    final FakeCluster cluster = new FakeCluster().withTopic("t");
+    final FakePluginMetrics metrics = new FakePluginMetrics();
+    final FakeNodeSettings node = new FakeNodeSettings(Map.of(Transforms.HASH_KEY, "0123456789abcdef"));
+    final Transforms transforms =
+            new Transforms(new Schemas(new FakeNodeSettings(Map.of()), cluster), node, metrics, cluster, cluster);
+    final Map<String, String> settings = new HashMap<>();
+
+    /** What each command finds in the topic. */
+    final List<String> stored = new ArrayList<>();
+
+    private int appended;
+
+    @AfterEach
+    void close() {
+        transforms.close();
+    }
+
+    /** Runs {@code transform:set t} with a rule's name and options such as {@code --mask=card}. */
+    Map<String, Object> set(String... words) throws InterruptedException {
+        cluster.withTopic("t", 1, settings);
+        stored.stream().skip(appended).forEach(value -> cluster.append(new ProducerRecord<>("t", Utils.utf8(value))));
+        appended = stored.size();
+        FakeCommandCall call = FakeCommandCall.of(
+                        Stream.concat(Stream.of("t"), Stream.of(words)).toArray(String[]::new))
+                .stored("t", settings);
+        Map<String, Object> result = new TransformCommands(transforms, cluster, cluster).set(call);
+        call.changed().forEach((key, value) -> settings.compute(key, (same, before) -> value));
+        return result;
+    }
+
+    String warnings(String... words) throws InterruptedException {
+        return set(words).get("warnings") instanceof Rows rows ? rows.cells().toString() : "";
+    }
+
+    List<String> read(String user, String... values) {
+        return read(FakeFetchedRecords.of("t", values).user(user)).values();
+    }
+
+    FakeFetchedRecords read(FakeFetchedRecords records) {
+        ReadFilter filter = new ReadFilter(transforms);
+        filter.filterRead(records.settings(filter, own(Direction.READ)));
+        if (records.isSuspended()) {
+            records.resume();
+        }
+        return records;
+    }
+
+    FakeWrittenRecords write(String... values) {
+        WriteFilter filter = new WriteFilter(transforms);
+        FakeWrittenRecords records = FakeWrittenRecords.of("t", values).settings(filter, own(Direction.WRITE));
+        filter.filterWrite(records);
+        return records;
+    }
+
+    private Map<String, String> own(Direction direction) {
+        return Map.of(direction.key(), settings.getOrDefault(direction.key(), "{}"));
+    }
+}

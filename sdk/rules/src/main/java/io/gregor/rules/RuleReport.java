@@ -1,0 +1,55 @@
+package io.gregor.rules;
+
+import io.gregor.api.shell.Rows;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What a command says about a rule that it has tried. Owned by the thread of the command. */
+public final class RuleReport {
+    private static final int MAX_WARNINGS = 10;
+
+    private final Map<String, Object> values = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private @Nullable Rows examples;
+
+    /** Creates an empty one. */
+    public RuleReport() {}
+
+    /** Adds a named value, as a command may return it, and returns this report. */
+    public RuleReport with(String name, Object value) {
+        values.put(name, value);
+        return this;
+    }
+
+    /** Adds a line that asks for the operator's attention. */
+    public void warn(String line) {
+        warnings.add(line);
+    }
+
+    /** Adds a table of records, if it has any. */
+    public void show(Rows records) {
+        examples = records.cells().isEmpty() ? null : records;
+    }
+
+    /** The command's result: {@code message}, the values, and then {@code warnings} and {@code examples} if there are any. */
+    public Map<String, Object> result(String message) {
+        Map<String, Object> result = new LinkedHashMap<>(Map.of("message", message));
+        result.putAll(values);
+        if (!warnings.isEmpty()) {
+            Rows lines = new Rows("WARNING");
+            warnings.stream().limit(MAX_WARNINGS).forEach(lines::add);
+            result.put(
+                    "warnings",
+                    warnings.size() > MAX_WARNINGS
+                            ? lines.note("further warnings=" + (warnings.size() - MAX_WARNINGS))
+                            : lines);
+        }
+        if (examples != null) {
+            result.put("examples", examples);
+        }
+        return result;
+    }
+}
