@@ -14,7 +14,6 @@ import io.gregor.itest.shipped.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the manual's first steps with a contract on three brokers under load, and then changes leaders over dead letters. */
+/** Observes, enforces and takes back a contract on three brokers under load, and then changes leaders over dead letters. */
 public class ContractCases {
     private static final Path PAGE = GregorProcess.DISTRIBUTION.resolve("docs/plugins/contracts.md");
 
@@ -49,10 +48,6 @@ public class ContractCases {
     void strangersWayDisturbsNoSoundClient(@TempDir Path directory) throws IOException {
         String schema = Files.writeString(directory.resolve("order.json"), "{\"required\":[\"amount\"]}")
                 .toString();
-        Iterator<String> manual = Files.readAllLines(PAGE).stream()
-                .filter(line -> line.startsWith("    gregor shell "))
-                .map(line -> line.replace("    gregor shell ", "").replace("/etc/order.json", schema))
-                .iterator();
         TopicPartition elsewhere = cluster.topics().create("orders", 3).stream()
                 .filter(one -> cluster.topics().state(one).leader() != 1)
                 .findFirst()
@@ -74,20 +69,20 @@ public class ContractCases {
 
             operator.run("plugin:enable contracts");
             assertThat(operator.refusal("contract:set orders --rule true")).contains("broker=2 could not serve");
-            operator.run(manual.next());
-            operator.run(manual.next());
+            operator.run("plugin:enable contracts --cluster");
+            operator.run("contract:set orders --json-schema " + schema + " --rule 'value.amount > 0'");
             awaitMode("orders", "observe");
             offend.run();
             soon().untilAsserted(() -> assertThat(
                             console.get("/api/contract/offenders").column("clientId"))
                     .containsExactly("careless"));
-            assertThat(operator.run(manual.next())).contains("careless", "field=value.amount");
-            operator.run(manual.next());
+            assertThat(operator.run("contract:show orders")).contains("careless", "field=value.amount");
+            operator.run("contract:set orders --mode reject");
             awaitMode("orders", "reject");
             assertThatThrownBy(offend::run).cause().satisfies(fault -> assertThat(PAGE)
                     .content()
                     .contains(fault.getClass().getSimpleName() + ": " + fault.getMessage()));
-            operator.run(manual.next());
+            operator.run("change:undo");
             awaitMode("orders", "observe");
             offend.run();
 

@@ -1,67 +1,32 @@
 package io.gregor.itest.start;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.gregor.itest.GregorProcess;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the {@code bash} blocks of docs/start.md in one shell. Each must print the lines of the {@code text} block that
- * follows it, in that order; an ellipsis stands for any text. Owned by the test thread.
- */
+/** Follows docs/start.md. Owned by the test thread. */
 class FirstPageIT {
     private static final Path ROOT = Path.of("..");
-    private static final Pattern STEP = Pattern.compile("(?ms)^```bash\n(.*?)^```\n(?:\n```text\n(.*?)^```)?");
     private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");
-    private static final String END_OF_STEP = "end of step";
-    private static final long LIMIT_MINUTES = 4;
-
-    /** Job control gives each background job a process group, so that a failed step leaves no process behind. */
-    private static final String PREAMBLE =
-            """
-            set -emo pipefail
-            umask 002 # that of an ordinary user on Ubuntu
-            trap 'for job in $(jobs -p); do kill -9 -- -$job 2>/dev/null || true; done' EXIT
-            """;
-
-    private record Step(String commands, String shown) {}
-
-    @TempDir
-    Path home;
 
     private final Map<String, String> freePorts = new HashMap<>();
 
     @Test
-    void eachStepPrintsWhatThePageShows() throws Exception {
-        assumeTrue(isInstalled("kcat"), "the page needs kcat, which .ci/run installs");
+    void eachStepPrintsWhatThePageShows(@TempDir Path home) throws Exception {
         // Archives of other versions may be left from earlier builds.
         String page = onFreePorts(ROOT.resolve("docs/start.md"))
                 .replace("gregor-*.tar.gz", "gregor-" + System.getProperty("gregor.version") + ".tar.gz");
-        List<Step> steps = STEP.matcher(page)
-                .results()
-                .map(step -> new Step(step.group(1), step.group(2) == null ? "" : step.group(2)))
-                .toList();
-        assertThat(steps).filteredOn(step -> !step.shown().isEmpty()).hasSizeGreaterThan(5);
+        Files.writeString(
+                home.resolve("server.properties"),
+                onFreePorts(GregorProcess.DISTRIBUTION.resolve("config/server.properties")));
 
-        String[] printed = run(steps).split(END_OF_STEP + "\n", -1);
-
-        for (int index = 0; index < steps.size(); index++) {
-            Step step = steps.get(index);
-            assertThat(printed[index]).as(step.commands()).containsPattern(linesInOrder(step.shown()));
-        }
+        new WalkThrough(home, ROOT, Map.of("GREGOR_CONFIG_DIR", home.toString())).follow(page);
     }
 
     /** A port gets the same replacement in the page and in the node's configuration. */
@@ -69,50 +34,5 @@ class FirstPageIT {
         return PORT.matcher(Files.readString(file))
                 .replaceAll(port ->
                         freePorts.computeIfAbsent(port.group(), fixed -> String.valueOf(GregorProcess.freePort())));
-    }
-
-    private String run(List<Step> steps) throws IOException, InterruptedException {
-        Files.writeString(
-                home.resolve("server.properties"),
-                onFreePorts(GregorProcess.DISTRIBUTION.resolve("config/server.properties")));
-        String script = steps.stream()
-                .map(step -> step.commands() + "echo " + END_OF_STEP + "\n")
-                .collect(Collectors.joining("", PREAMBLE, ""));
-        Path output = home.resolve("terminal.out");
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", script)
-                .directory(ROOT.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        Map<String, String> variables = builder.environment();
-        variables.remove("GREGOR_HOME");
-        variables.put("TAR_OPTIONS", "--no-same-permissions"); // as for a user who is not root
-        variables.put("HOME", home.toString());
-        variables.put("GREGOR_CONFIG_DIR", home.toString());
-        variables.put("GREGOR_OPTS", GregorProcess.SHORT_LIVED_JVM);
-        variables.put("JAVA_HOME", System.getProperty("java.home"));
-
-        Process bash = builder.start();
-        try {
-            boolean hasPassed = bash.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES) && bash.exitValue() == 0;
-            String printed = Files.readString(output);
-            assertThat(hasPassed).as("all commands succeed:%n%s", printed).isTrue();
-            return printed;
-        } finally {
-            List<ProcessHandle> children = bash.descendants().toList();
-            bash.destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    private static String linesInOrder(String shown) {
-        return shown.lines()
-                .map(line -> Stream.of(line.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
-                .map(line -> "^" + line + "$")
-                .collect(Collectors.joining("(?s:.*)", "(?m)", ""));
-    }
-
-    private static boolean isInstalled(String program) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 }

@@ -1,0 +1,29 @@
+package io.gregor.itest.start;
+
+import io.gregor.itest.GregorProcess;
+import io.gregor.itest.SharedNode;
+import io.gregor.itest.shipped.Operator;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the pages of the shipped plugins that read records. */
+class PluginPagesIT {
+    @ParameterizedTest
+    @ValueSource(strings = {"contracts", "transforms"})
+    void eachStepPrintsWhatThePageShows(String plugin, @TempDir Path home) throws Exception {
+        GregorProcess node = SharedNode.borrow();
+        String page = Files.readString(Path.of("../docs/plugins", plugin + ".md"));
+        String path =
+                GregorProcess.DISTRIBUTION.toAbsolutePath().resolve("bin") + File.pathSeparator + System.getenv("PATH");
+
+        new WalkThrough(home, home, Map.of("GREGOR_HOME", node.home().toString(), "PATH", path))
+                .follow(page.replace("127.0.0.1:9092", node.bootstrap()));
+
+        new Operator(node.home()).run("plugin:disable " + plugin + " --cluster --force");
+    }
+}
