@@ -1,5 +1,6 @@
 package io.gregor.benchmarks.cluster;
 
+import io.gregor.testkit.Commands;
 import io.gregor.testkit.FreePorts;
 import io.gregor.testkit.NodeProcess;
 import java.io.IOException;
@@ -98,6 +99,12 @@ public record Node(Target target, Shape shape, int id, Options options) {
 
     NodeProcess process() {
         return NodeProcess.detached(home());
+    }
+
+    /** The output of a command line in the shell of a node of Gregor; throws if it fails. */
+    public String shell(String command) {
+        String program = target.installation(options).resolve("bin/gregor").toString();
+        return Commands.run(List.of(program, "shell", "--home", home().toString(), command));
     }
 
     /** The pid; throws if the node has ended. */

@@ -23,6 +23,11 @@ interface Load {
         return true;
     }
 
+    /** Asked after {@link #prepare}, which may find that a baseline lacks what a case needs. */
+    default boolean runsOn(Target target, Case each) {
+        return true;
+    }
+
     /** Called once for each target, before the cases. The nodes run, except a {@link Shape#FRESH_NODE}. */
     void prepare(Cluster cluster) throws Exception;
 

@@ -32,7 +32,8 @@ public final class NodeBenchmark {
                     "replicas",
                     "mix",
                     "filters",
-                    "contracts"),
+                    "contracts",
+                    "masks"),
             Set.of("--baseline", "--cases"),
             Map.of(
                     "--runs", new Options.Range(3, 1, 1_000),
@@ -128,6 +129,7 @@ public final class NodeBenchmark {
             case "start" -> new StartLoad();
             case "partitions" -> new PartitionsLoad(options);
             case "contracts" -> new ContractsLoad(options, warmUp);
+            case "masks" -> new MasksLoad(options);
             case "filters" -> new FiltersLoad(options, warmUp);
             default -> new ReplicasLoad(options);
         };

@@ -5,12 +5,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Collections;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/** One order of about 1 KB in JSON and in Avro, with both schemas. It has 24 fields, 9 of them in nested records. Immutable. */
+/** One order of about 1 KB in JSON, Avro and Protobuf, with the schemas. It has 24 fields, 9 of them in nested records. Immutable. */
 final class Orders {
     static final ObjectNode SMALL = JsonNodeFactory.instance
             .objectNode()
@@ -18,10 +23,59 @@ final class Orders {
             .put("amount", 19.5)
             .put("note", "x".repeat(65));
 
+    private static final int MAX_BYTES = 4_096;
+
+    /** The binary ones have no names in their bytes, so their texts must be longer for the same size. */
+    enum Encoding {
+        JSON("JSON", "--json-schema", 44),
+        AVRO("Avro", "--avro", 61),
+        PROTOBUF("Protobuf", "--protobuf", 59);
+
+        final String title;
+
+        /** That of {@code contract:set}. */
+        final String option;
+
+        private final int textChars;
+
+        Encoding(String title, String option, int textChars) {
+            this.title = title;
+            this.option = option;
+            this.textChars = textChars;
+        }
+
+        /** A new one of about 1 KB. */
+        ObjectNode order() {
+            return Orders.order(textChars);
+        }
+
+        String schema(JsonNode order) {
+            return switch (this) {
+                case JSON -> jsonSchema(order).toString();
+                case AVRO -> avroSchema("order", order).toString();
+                case PROTOBUF -> "syntax = \"proto3\";\n" + protobufMessage("order", order);
+            };
+        }
+
+        byte[] bytes(JsonNode order) {
+            return switch (this) {
+                case JSON -> Utils.utf8(order.toString());
+                case AVRO -> avro(order);
+                case PROTOBUF -> protobuf(order);
+            };
+        }
+    }
+
     private Orders() {}
 
-    /** Avro has no names in its bytes, so its texts must be longer for the same size. */
-    static ObjectNode order(int textChars) {
+    static MemoryRecords batch(int count, byte[] value) {
+        return MemoryRecords.withRecords(
+                Compression.NONE,
+                Collections.nCopies(count, new SimpleRecord(System.currentTimeMillis(), value))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    private static ObjectNode order(int textChars) {
         ObjectNode order = JsonNodeFactory.instance
                 .objectNode()
                 .put("id", 4_711_000_123L)
@@ -44,7 +98,7 @@ final class Orders {
     }
 
     /** Demands each field with its type, and allows no other. */
-    static ObjectNode jsonSchema(JsonNode value) {
+    private static ObjectNode jsonSchema(JsonNode value) {
         ObjectNode schema = JsonNodeFactory.instance
                 .objectNode()
                 .put(
@@ -61,7 +115,7 @@ final class Orders {
         return value.isArray() ? schema.set("items", jsonSchema(value.get(0))) : schema;
     }
 
-    static ObjectNode avroSchema(String name, JsonNode value) {
+    private static ObjectNode avroSchema(String name, JsonNode value) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
         value.forEachEntry((key, field) ->
                 schema.withArrayProperty("fields").addObject().put("name", key).set("type", avroSchema(key, field)));
@@ -73,8 +127,8 @@ final class Orders {
         };
     }
 
-    static byte[] avro(JsonNode value) {
-        ByteBuffer bytes = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);
+    private static byte[] avro(JsonNode value) {
+        ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         write(value, bytes);
         return Utils.toArray(bytes.flip());
     }
@@ -95,6 +149,52 @@ final class Orders {
             bytes.put((byte) value.asInt());
         } else {
             ByteUtils.writeVarlong(value.longValue(), bytes);
+        }
+    }
+
+    /** The fields are numbered in their order. */
+    private static String protobufMessage(String name, JsonNode value) {
+        StringBuilder text = new StringBuilder("message " + name.toUpperCase(Locale.ROOT) + " {\n");
+        int number = 0;
+        for (Map.Entry<String, JsonNode> one : value.properties()) {
+            JsonNode field = one.getValue();
+            String type =
+                    switch (field.getNodeType()) {
+                        case OBJECT ->
+                            protobufMessage(one.getKey(), field) + one.getKey().toUpperCase(Locale.ROOT);
+                        case ARRAY -> "repeated string";
+                        case NUMBER -> field.isDouble() ? "double" : "int64";
+                        default -> field.isBoolean() ? "optional bool" : "string";
+                    };
+            text.append(type + " " + one.getKey() + " = " + ++number + ";\n");
+        }
+        return text + "}\n";
+    }
+
+    private static byte[] protobuf(JsonNode message) {
+        ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        int number = 0;
+        for (JsonNode field : message) {
+            writeField(++number, field, bytes);
+        }
+        return Utils.toArray(bytes.flip());
+    }
+
+    /** A tag is the field's number and three bits: 0 for a varint, 1 for eight bytes, and 2 if a length follows. */
+    private static void writeField(int number, JsonNode value, ByteBuffer bytes) {
+        if (value.isArray()) {
+            value.forEach(item -> writeField(number, item, bytes));
+        } else if (value.isObject() || value.isTextual()) {
+            byte[] content = value.isObject() ? protobuf(value) : Utils.utf8(value.textValue());
+            ByteUtils.writeUnsignedVarint(number << 3 | 2, bytes);
+            ByteUtils.writeUnsignedVarint(content.length, bytes);
+            bytes.put(content);
+        } else if (value.isDouble()) {
+            ByteUtils.writeUnsignedVarint(number << 3 | 1, bytes);
+            bytes.putDouble(value.doubleValue());
+        } else {
+            ByteUtils.writeUnsignedVarint(number << 3, bytes);
+            ByteUtils.writeUnsignedVarlong(value.asLong(), bytes);
         }
     }
 }

@@ -115,7 +115,7 @@ final class Runs {
     }
 
     private Optional<Sample> take(Load.Case each, Cluster cluster, String round) {
-        if (table.hasFailed(each.name(), cluster.target())) {
+        if (table.hasFailed(each.name(), cluster.target()) || !load.runsOn(cluster.target(), each)) {
             return Optional.empty();
         }
         try {

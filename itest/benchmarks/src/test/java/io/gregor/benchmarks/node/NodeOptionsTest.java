@@ -36,6 +36,13 @@ class NodeOptionsTest {
     }
 
     @Test
+    void masksAreAlsoMeasuredOnABaseline() {
+        assertThat(NodeBenchmark.chosen(node("--targets", "kafka"))).doesNotContainKey("masks");
+        assertThat(NodeBenchmark.chosen(node("--targets", "kafka", "--baseline", "old")))
+                .containsKey("masks");
+    }
+
+    @Test
     void optionOfTheOtherScriptIsUnknown() {
         assertThatThrownBy(() -> node("--kills", "1")).hasMessage("unknown option=--kills");
     }
