@@ -53,8 +53,10 @@ class HeapBoundsTest {
 
         assertThat(runaway).isBetween(60 * MIB, 61 * MIB);
         assertThat(bounds.bound(PRODUCERS).limitBytes()).isGreaterThan(520 * MIB);
-        assertThat(bounds.warning(GROUPS).orElseThrow()).contains("is full");
-        assertThat(bounds.warning(PRODUCERS).orElseThrow()).contains("99 % full");
+        assertThat(bounds.warning(GROUPS).orElseThrow()).contains("is full", PRODUCERS.what() + " take bytes=");
+        assertThat(bounds.warning(PRODUCERS).orElseThrow())
+                .contains("99 % full")
+                .doesNotContain("the same budget");
     }
 
     @Test

@@ -95,7 +95,7 @@ public enum HeapShare {
         return switch (this) {
             case GROUPS ->
                 "let the application reuse its group id, and delete unused groups with"
-                        + " kafka-consumer-groups.sh --delete or lower offsets.retention.minutes";
+                        + " kafka-consumer-groups.sh --delete or lower offsets.retention.minutes, but not below the longest outage of a consumer";
             case TRANSACTIONAL_IDS ->
                 "let the application reuse its transactional.id (in Flink: POOLING), or lower"
                         + " transactional.id.expiration.ms, but not below the longest outage of a job";

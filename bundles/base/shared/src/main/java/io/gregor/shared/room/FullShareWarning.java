@@ -42,7 +42,7 @@ public final class FullShareWarning {
         if (nowNs - due >= 0 && dueNs.compareAndSet(due, nowNs + PAUSE_NS)) {
             InetAddress address = client.clientAddress();
             LOGGER.warn(
-                    "{}:{} principal={} address={} clientId={} usedBytes={} {}={}; {}; or raise the key with config:set"
+                    "{}:{} principal={} address={} clientId={} usedBytes={} {}={}; {}{}; or raise the key with config:set"
                             + " if the heap has room",
                     effect,
                     name == null ? "" : " name=" + shown(name),
@@ -52,6 +52,9 @@ public final class FullShareWarning {
                     usedBytes,
                     share.key(),
                     shares.maxBytes(share),
+                    share.isCoordinated() && usedBytes < shares.maxBytes(share)
+                            ? "the rest is kept for other clients; "
+                            : "",
                     share.wayOut());
         }
     }

@@ -223,6 +223,25 @@ class ClassicGroupHandlersTest {
         assertThat(list()).containsExactly("g");
     }
 
+    @Test
+    void listsTakeTurnsAlsoAfterAFailure() {
+        List<CompletableFuture<ListGroupsResponseData>> asked = new ArrayList<>();
+        GroupCoordinator slow = Fake.of(GroupCoordinator.class, (proxy, method, arguments) -> {
+            asked.add(new CompletableFuture<>());
+            return asked.get(asked.size() - 1);
+        });
+        ListGroupsHandler handler = new ListGroupsHandler(slow, authorization);
+        handle(handler, new ListGroupsRequest.Builder(new ListGroupsRequestData()).build());
+        handle(handler, new ListGroupsRequest.Builder(new ListGroupsRequestData()).build());
+        assertThat(asked).hasSize(1);
+
+        asked.get(0).completeExceptionally(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        asked.get(1).complete(new ListGroupsResponseData());
+
+        assertThat(fixture.lastRequest().answer(ListGroupsResponse.class).data().errorCode())
+                .isZero();
+    }
+
     private List<String> list() {
         handle(
                 new ListGroupsHandler(coordinator, authorization),

@@ -3,6 +3,7 @@ package io.gregor.internal.resident.node;
 import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.HeapShare;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -194,6 +195,13 @@ public final class HeapBounds implements HeapBudget {
                 : Math.max(own, Math.min(NEARLY_FULL, 1 - (double) freeBytes() / budgetBytes()));
     }
 
+    /** The one that leaves this share so little, if there is one. */
+    private Optional<HeapShare> largerShare(HeapShare share) {
+        return Arrays.stream(SHARES)
+                .max(Comparator.comparingLong(this::used))
+                .filter(largest -> !isConfigured(share) && used(largest) > 2 * used(share));
+    }
+
     @Override
     public Optional<String> warning(HeapShare share) {
         double fill = fill(share);
@@ -210,6 +218,9 @@ public final class HeapBounds implements HeapBudget {
                                 + " are from before the start or from other brokers, of unknown clients"
                         : "")
                 + source.largestClient().map(client -> "; " + client).orElse("")
+                + largerShare(share)
+                        .map(other -> "; " + other.what() + " take bytes=" + used(other) + " of the same budget")
+                        .orElse("")
                 + (failsOver && share.isCoordinated() && !couldStandIn()
                         ? "; if one of three brokers stops, the others may run out of heap"
                         : "")

@@ -105,13 +105,20 @@ final class GroupSurvey {
                     if (calls.isFine(response.data().errorCode(), "groups of broker " + id)) {
                         response.data().groups().stream()
                                 .filter(listed -> isVisible.test(listed.groupId()))
-                                .forEach(listed -> waiting.put(listed.groupId(), new Listed(listed, id)));
+                                .forEach(listed -> waiting.put(listed.groupId(), new Listed(compacted(listed), id)));
                     }
                 });
         TopicImage offsets = calls.image().topics().getTopic(Topic.GROUP_METADATA_TOPIC_NAME);
         if (offsets != null && !offsets.partitions().values().stream().allMatch(PartitionRegistration::hasLeader)) {
             calls.note("groups may be missing: a partition of " + offsets.name() + " has no leader");
         }
+    }
+
+    /** Each parsed group has its own copies of a few words, which take most of its heap. */
+    private static ListedGroup compacted(ListedGroup group) {
+        return group.setProtocolType(group.protocolType().intern())
+                .setGroupState(group.groupState().intern())
+                .setGroupType(group.groupType().intern());
     }
 
     /** A coordinator silently leaves out the groups that the principal may not describe. */
