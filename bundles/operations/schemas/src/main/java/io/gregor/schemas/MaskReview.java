@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ final class MaskReview {
 
     /** The two states of a row in a change event of Debezium. */
     private static final List<String> STATES = List.of("before", "after");
+
+    /** The kinds that can hold neither a hash nor the end of a text. */
+    private static final Set<Shape.Kind> CONSTANT =
+            Set.of(Shape.Kind.DECIMAL, Shape.Kind.TIME, Shape.Kind.ENUM, Shape.Kind.BOOLEAN);
 
     private final Batch batch;
     private final Mask mask;
@@ -72,10 +77,21 @@ final class MaskReview {
                                 && branches.stream().noneMatch(one -> one.accepts(NullNode.instance)))) {
             warnings.add("field=" + path + " must not be null by its schema, so it gets *** or zero instead");
         }
-        if (!mask.renames().expectedSinceMs().containsKey(path) && isAwaited(path)) {
-            warnings.add("no recent record has field=" + path
-                    + "; set the rule again once they do, so that it notices if the field is renamed");
+        if (keepsDifferences(mask.replacement())
+                && known.stream()
+                        .flatMap(shape -> Shapes.at(shape, path.names()).stream())
+                        .anyMatch(one -> CONSTANT.contains(one.kind()))) {
+            warnings.add("field=" + path + " is no text or integer, so it becomes the same in all records");
         }
+        if (path.part() == Part.KEY
+                && path.names().isEmpty()
+                && samples.stream().anyMatch(one -> isBinaryNumber(one.key()))) {
+            warnings.add(
+                    "keys look like binary numbers and become texts, which their consumers' deserializer may refuse");
+        }
+        reviewSchemas(path);
+        reviewMapKeys(path, known);
+        reviewNamesakes(path, known);
         int state = path.names().isEmpty() ? -1 : STATES.indexOf(path.names().get(0));
         if (state >= 0) {
             List<String> twin = new ArrayList<>(path.names());
@@ -90,24 +106,92 @@ final class MaskReview {
         }
     }
 
-    /** Whether the samples carry schemas without a history, and none of them has the field yet. */
-    private boolean isAwaited(FieldPath path) {
-        List<Shape> inline = new ArrayList<>();
+    private static boolean keepsDifferences(Mask.Replacement replacement) {
+        return replacement instanceof Mask.Hash || replacement instanceof Mask.Last;
+    }
+
+    private static boolean isBinaryNumber(@Nullable ByteBuffer key) {
+        return key != null
+                && (key.remaining() == Long.BYTES || key.remaining() == Integer.BYTES)
+                && key.getShort(key.position()) == 0;
+    }
+
+    /** A schema of the samples that lacks the field may have it under another name, now or later. */
+    private void reviewSchemas(FieldPath path) {
+        List<Payload> all = payloads(path.part());
+        List<Payload> lacking = all.stream()
+                .filter(one -> Shapes.at(one.schema().shape(), path.names()).isEmpty())
+                .toList();
+        if (lacking.size() < all.size()) {
+            lacking.stream()
+                    .flatMap(one -> Stream.ofNullable(one.id()))
+                    .filter(id -> !mask.renames().acceptedIds().contains(String.valueOf(id.number())))
+                    .forEach(id -> warnings.add("schema=" + id.number() + " of some recent records lacks field=" + path
+                            + "; if it has it under another name, mask that too"));
+        } else if (all.stream().anyMatch(Payload::isInline)
+                && !mask.renames().expectedSinceMs().containsKey(path)) {
+            warnings.add("no recent record has field=" + path
+                    + "; set the rule again once they do, so that it notices if the field is renamed");
+        }
+    }
+
+    private List<Payload> payloads(Part part) {
+        List<Payload> all = new ArrayList<>();
         for (FilteredRecord sample : samples) {
-            ByteBuffer bytes = path.part() == Part.KEY ? sample.key() : sample.value();
             try {
-                if (bytes != null) {
-                    Optional.of(payload(sample, path.part(), bytes))
-                            .filter(Payload::isInline)
-                            .ifPresent(one -> inline.add(one.schema().shape()));
-                }
+                Optional.ofNullable(part == Part.KEY ? sample.key() : sample.value())
+                        .ifPresent(bytes -> all.add(payload(sample, part, bytes)));
             } catch (Violation | BadRecordException | UndecidedException unreadable) {
                 // The trial counts this record.
             }
         }
-        return !inline.isEmpty()
-                && inline.stream()
-                        .allMatch(shape -> Shapes.at(shape, path.names()).isEmpty());
+        return all;
+    }
+
+    /** A schema allows any key of a map, so only the records can show that one is misspelled, or was meant as a field. */
+    private void reviewMapKeys(FieldPath path, Set<Shape> known) {
+        for (int at = 1; at < path.names().size(); at++) {
+            List<String> map = path.names().subList(0, at);
+            String key = path.names().get(at);
+            if (!key.equals(FieldPath.ANY)
+                    && known.stream()
+                            .flatMap(shape -> Shapes.at(shape, map).stream())
+                            .anyMatch(one -> one.kind() == Shape.Kind.MAP)
+                    && !samples.isEmpty()
+                    && samples.stream().noneMatch(sample -> mayHave(sample, path))) {
+                FieldPath owner = new FieldPath(path.part(), map);
+                warnings.add("no recent record has field=" + path + "; " + owner + " is a map, and " + owner
+                        + ".* stands for each of its values");
+            }
+        }
+    }
+
+    private boolean mayHave(FilteredRecord sample, FieldPath path) {
+        FieldPath inside = new FieldPath(
+                path.part(),
+                Stream.concat(path.names().stream(), Stream.of(FieldPath.ANY)).toList());
+        try {
+            return Stream.of(path, inside)
+                    .anyMatch(one -> !batch.typed(sample).values(one).isEmpty());
+        } catch (BadRecordException | UndecidedException unreadable) {
+            return true;
+        }
+    }
+
+    /** A type that contains itself, or is used twice, has the field in further places. */
+    private void reviewNamesakes(FieldPath path, Set<Shape> known) {
+        PathTree masked = batch.plan().reading().side(path.part()).masked();
+        String end = "." + String.join(".", path.names());
+        known.stream()
+                .filter(shape -> Shapes.declares(shape, path.names()))
+                .flatMap(shape -> Shapes.paths(shape).stream())
+                .filter(other -> other.endsWith(end))
+                .filter(other -> Optional.ofNullable(masked.child(other.substring(1)))
+                        .filter(PathTree::isMasked)
+                        .isEmpty())
+                .findFirst()
+                .ifPresent(other -> warnings.add(
+                        "field=" + path.part().word() + other + " is named like a masked one, and stays visible"));
     }
 
     private Payload payload(FilteredRecord sample, Part part, ByteBuffer bytes) {

@@ -4,6 +4,7 @@ import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.schemas.Layout;
 import io.gregor.api.schemas.Reading;
 import io.gregor.shared.layout.LayoutKeys;
+import io.gregor.shared.layout.RuleKeys;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +12,7 @@ import org.jspecify.annotations.Nullable;
 record Contract(Mode mode, Reading reading) {
     /** Throws an IllegalArgumentException for the user. It compiles nothing. */
     static Contract of(AbstractConfig settings) {
-        Reading reading = Reading.of(LayoutKeys.KEY.read(settings), LayoutKeys.VALUE.read(settings))
-                .withConditions(ContractKeys.rules(settings));
-        return new Contract(
-                ContractKeys.mode(settings),
-                settings.getInt(ContractKeys.VERSION) == 1 ? reading.withoutPresence() : reading);
+        return new Contract(ContractKeys.mode(settings), RuleKeys.contract(settings));
     }
 
     Layout layout(Part part) {

@@ -4,6 +4,7 @@ import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.Topics;
 import io.gregor.api.schemas.FieldPath.Part;
+import io.gregor.api.schemas.Layout;
 import io.gregor.api.shell.CommandCall;
 import io.gregor.api.shell.CommandProvider;
 import io.gregor.api.shell.Panel;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,7 +95,7 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.KEY,
                 "[--dead-letter-topic NAME]: the topic for bad records, which is created if it is missing;"
                         + " default: TOPIC.dead-letters",
-                "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka",
+                "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka, or transforms need the present schema",
                 "[--dry-run]: only tries the contract, and shows records that break it"
             })
     @JsonNames("message replaces tried violating unchecked warnings{warning} examples{partition offset reason value}")
@@ -105,6 +107,8 @@ public final class ContractCommands implements CommandProvider {
         Contract contract = Contract.of(settings);
         RuleReport report = new ContractTrial(contract, contracts.typed, name, RecentRecords.of(call, topic, topics))
                 .run(call, stored(name).flatMap(ContractCommands::readable));
+        requireReadable(call, name, contract::layout);
+        new TopicTransforms(metadata, name).warnOfWrites(report);
         Map<String, String> force = call.has("--force") ? Map.of("gregor.force", "true") : Map.of();
         changes.putAll(force);
         String target = ContractKeys.deadLetterTopic(name, settings);
@@ -183,9 +187,10 @@ public final class ContractCommands implements CommandProvider {
             help = "removes a topic's contract, but keeps its dead-letter topic",
             example = "contract:unset orders",
             console = Access.LOGIN,
-            arguments = {TOPIC, DRY_RUN})
+            arguments = {TOPIC, "[--force]: removes it even if transforms read the records with its schema", DRY_RUN})
     public String unset(CommandCall call) {
         String topic = topic(call, AclOperation.ALTER_CONFIGS).name();
+        requireReadable(call, topic, part -> Layout.DETECTED);
         Map<String, @Nullable String> none = new HashMap<>();
         present(topic).originals().keySet().stream()
                 .filter(key -> key.startsWith(ContractKeys.PREFIX))
@@ -335,6 +340,12 @@ public final class ContractCommands implements CommandProvider {
 
     private static @Nullable String schema(Part part, AbstractConfig settings) {
         return readable(settings).map(contract -> contract.schema(part)).orElse(null);
+    }
+
+    private void requireReadable(CommandCall call, String topic, Function<Part, Layout> next) {
+        stored(topic).flatMap(ContractCommands::readable).ifPresent(before -> Stream.of(Part.KEY, Part.VALUE)
+                .forEach(part -> new TopicTransforms(metadata, topic)
+                        .requireReadable(call, before.layout(part), next.apply(part))));
     }
 
     private Map<String, String> storedTexts(String topic) {

@@ -2,6 +2,7 @@ package io.gregor.contracts;
 
 import io.gregor.rules.Words;
 import io.gregor.shared.layout.LayoutKeys;
+import io.gregor.shared.layout.RuleKeys;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -12,12 +13,12 @@ final class ContractKeys {
     static final String FILTER = "contracts";
     static final String PREFIX = LayoutKeys.PREFIX;
     static final String MODE = PREFIX + "mode";
-    static final String RULES = PREFIX + "rules";
-    static final String VERSION = PREFIX + "version";
+    static final String RULES = RuleKeys.CONDITIONS;
+    static final String VERSION = RuleKeys.VERSION;
     static final String DEAD_LETTER_TOPIC = PREFIX + "dead.letter.topic";
-    static final int NEWEST_VERSION = 2;
+    static final int NEWEST_VERSION = RuleKeys.NEWEST_VERSION;
 
-    static final ConfigDef DEFINITION = LayoutKeys.addTo(new ConfigDef()
+    static final ConfigDef DEFINITION = RuleKeys.ofContract()
             .define(
                     MODE,
                     ConfigDef.Type.STRING,
@@ -26,24 +27,11 @@ final class ContractKeys {
                     Importance.HIGH,
                     "observe, reject or dead-letter.")
             .define(
-                    RULES,
-                    ConfigDef.Type.STRING,
-                    "",
-                    Importance.HIGH,
-                    "Expressions in CEL over key, value, headers, timestamp, now and principal, one on each line.")
-            .define(
-                    VERSION,
-                    ConfigDef.Type.INT,
-                    1,
-                    ConfigDef.Range.between(1, NEWEST_VERSION),
-                    Importance.LOW,
-                    "With 2, rules tell set fields from unset ones as Avro and Protobuf do; contract:set writes it.")
-            .define(
                     DEAD_LETTER_TOPIC,
                     ConfigDef.Type.STRING,
                     "",
                     Importance.LOW,
-                    "Where bad records go; by default TOPIC.dead-letters."));
+                    "Where bad records go; by default TOPIC.dead-letters.");
 
     private ContractKeys() {}
 

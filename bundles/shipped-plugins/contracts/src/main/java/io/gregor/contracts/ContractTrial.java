@@ -1,7 +1,5 @@
 package io.gregor.contracts;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gregor.api.schemas.BadRecordException;
 import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.schemas.Layout;
@@ -17,12 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /** Runs a contract over a topic's recent records, before it is stored. Owned by the thread of the command. */
 final class ContractTrial {
-    private static final int SHOWN_BYTES = 80;
+    private static final int SHOWN_CHARS = 80;
     private static final int EXAMPLES = 5;
 
     private final Contract contract;
@@ -83,7 +80,7 @@ final class ContractTrial {
             } catch (BadRecordException violation) {
                 reasons.add(violation.reason());
                 if (reasons.size() <= EXAMPLES) {
-                    addExample(examples, record.original(), String.valueOf(violation.getMessage()));
+                    addExample(examples, record, String.valueOf(violation.getMessage()), shown(batch, record));
                 }
             } catch (UndecidedException undecided) {
                 unchecked++;
@@ -96,12 +93,21 @@ final class ContractTrial {
                         == records.stream().filter(one -> one.value() != null).count()) {
             report.warn(
                     "each of the recent records breaks the contract, the newest with " + reasons.get(reasons.size() - 1)
-                            + (areInEnvelopes() ? "; they are envelopes of JsonConverter, so add --envelope" : ""));
+                            + (areInEnvelopes() ? "; they are envelopes of JsonConverter, so add --envelope" : "")
+                            + (haveSchemaIds() ? "; they begin like records with a schema id, so try --subject" : ""));
         }
         if (contract.readsPrincipal() && !records.isEmpty()) {
             report.warn(StoredRecordsCheck.WITHOUT_PRINCIPAL);
         }
         return examples;
+    }
+
+    private boolean haveSchemaIds() {
+        return !contract.layout(Part.VALUE).schema().isEmpty()
+                && records.stream()
+                        .flatMap(record -> Stream.ofNullable(record.value()))
+                        .allMatch(value ->
+                                value.remaining() > 1 + Integer.BYTES && value.getShort(value.position()) == 0);
     }
 
     private boolean areInEnvelopes() {
@@ -116,11 +122,20 @@ final class ContractTrial {
         return new Rows("PART=partition", "OFFSET", "REASON", "VALUE");
     }
 
-    static void addExample(Rows examples, ConsumerRecord<byte[], byte[]> record, String reason) {
-        examples.add(
-                record.partition(),
-                record.offset(),
-                reason,
-                new String(record.value(), 0, Math.min(SHOWN_BYTES, record.value().length), UTF_8));
+    static void addExample(Rows examples, CopiedRecord record, String reason, String value) {
+        examples.add(record.original().partition(), record.offset(), reason, value);
+    }
+
+    /** The start of a value, which is decoded if it is binary and can be. */
+    static String shown(TypedBatch batch, CopiedRecord record) {
+        String text = Utils.utf8(record.original().value());
+        try {
+            text = text.chars().anyMatch(letter -> letter < '\t')
+                    ? batch.typed(record).json(Part.VALUE)
+                    : text;
+        } catch (BadRecordException | UndecidedException unreadable) {
+            // The bytes are all there is.
+        }
+        return text.substring(0, Math.min(SHOWN_CHARS, text.length()));
     }
 }

@@ -113,8 +113,9 @@ final class StoredRecordsCheck {
                 passed.incrementAndGet();
             } catch (BadRecordException violation) {
                 if (violating.incrementAndGet() <= EXAMPLES) {
+                    String value = ContractTrial.shown(batch, record);
                     examples.add(rows ->
-                            ContractTrial.addExample(rows, record.original(), String.valueOf(violation.getMessage())));
+                            ContractTrial.addExample(rows, record, String.valueOf(violation.getMessage()), value));
                 }
             } catch (UndecidedException undecided) {
                 if (undecided.why() == Why.BATCH_TOO_LARGE) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.api.shell.Rows;
+import io.gregor.shared.layout.RuleKeys;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,16 @@ class ContractFormatsTest extends ContractsFixture {
         assertThat(verdict(new byte[7_500])).isEqualTo("passes");
         set(FILES, "--avro=double.avsc");
         assertThat(settings).hasSize(3);
+    }
+
+    @Test
+    void schemaThatAMaskNeedsIsReplacedOnlyByForce() throws Exception {
+        set(FILES, "--avro=order.avsc");
+        settings.put(RuleKeys.transforms("write"), "{\"r\":{\"mask\":\"note\",\"version\":\"2\"}}");
+
+        assertThatThrownBy(() -> set(FILES, "--avro=double.avsc")).hasMessageContaining("transforms=[r]");
+        assertThat(set(FILES, "--mode=reject")).containsKey("warnings");
+        assertThat(set(FILES, "--avro=double.avsc", "--force")).containsKey("replaces");
     }
 
     @Test

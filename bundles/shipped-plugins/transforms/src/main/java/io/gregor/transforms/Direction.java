@@ -2,6 +2,7 @@ package io.gregor.transforms;
 
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.RuleKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,17 +20,11 @@ enum Direction {
     private static final int MAX_RULES = 20;
 
     String key() {
-        return "filter.transforms-" + Words.of(this) + ".rules";
+        return RuleKeys.transforms(Words.of(this));
     }
 
     ConfigDef definition() {
-        return new ConfigDef()
-                .define(
-                        key(),
-                        ConfigDef.Type.STRING,
-                        "{}",
-                        ConfigDef.Importance.HIGH,
-                        "The rules on " + Words.of(this) + " by name, in JSON; the commands transform:* edit them.");
+        return RuleKeys.ofTransforms(Words.of(this));
     }
 
     /**

@@ -1,12 +1,15 @@
 package io.gregor.transforms;
 
 import io.gregor.api.schemas.FieldPath;
+import io.gregor.api.schemas.Reading;
 import io.gregor.api.shell.CommandCall;
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.RuleReport;
 import io.gregor.rules.Words;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Time;
 
@@ -29,7 +32,8 @@ final class RuleChange {
         this.name = call.arguments().get(1);
     }
 
-    Map<String, Object> run(TopicRules stored) {
+    /** @param contract what the topic's contract demands, if it has one */
+    Map<String, Object> run(TopicRules stored, Supplier<Optional<Reading>> contract) {
         TopicRules.Stored next = changed(stored, options::applyTo);
         Transform rule = parse(next);
         requireWorkable(rule);
@@ -39,6 +43,10 @@ final class RuleChange {
                 .filter(one -> one.direction() == next.direction() && !(rule.action() instanceof Hide))
                 .map(this::parse)
                 .toList();
+        if (rule.direction() == Direction.WRITE) {
+            contract.get().ifPresent(demands -> trial.compare(rule, demands, report));
+        }
+        warnOfBlindConditions(stored.with(next).all().stream().map(this::parse).toList());
         trial.run(rule, earlier, call.has("--dry-run"), report);
         return report.result("rule=" + name + " on=" + Words.of(rule.direction()) + " mode=" + Words.of(rule.mode())
                 + ": " + store(stored, rule));
@@ -67,6 +75,22 @@ final class RuleChange {
         }
     }
 
+    /** A condition on read cannot see a field that was masked on write. */
+    private void warnOfBlindConditions(List<Transform> rules) {
+        for (Transform mask :
+                rules.stream().filter(one -> one.direction() == Direction.WRITE).toList()) {
+            for (Transform other : rules) {
+                if (other.action() instanceof Hide hide
+                        && (mask.name().equals(name) || other.name().equals(name))) {
+                    mask.action().reading().mask().paths().stream()
+                            .filter(hide::reads)
+                            .forEach(path -> report.warn("rule=" + mask.name() + " masks field=" + path
+                                    + " on write, so rule=" + other.name() + " no longer finds the records to hide"));
+                }
+            }
+        }
+    }
+
     private void compare(TopicRules.Stored before, TopicRules.Stored next) {
         String did = before.json().describe(TopicRules.SHOWN);
         if (!did.equals(next.json().describe(TopicRules.SHOWN))) {
@@ -75,6 +99,7 @@ final class RuleChange {
         List<FieldPath> masked = parse(next).action().reading().mask().paths();
         List<String> uncovered = before.json().texts("mask").stream()
                 .filter(text -> !next.json().texts("mask").contains(text) && !masked.contains(MaskAction.path(text)))
+                .filter(text -> MaskAction.guess(text).filter(masked::contains).isEmpty())
                 .toList();
         if (!uncovered.isEmpty()) {
             report.warn("the rule no longer masks " + String.join(", ", uncovered)

@@ -102,6 +102,34 @@ final class RuleTrial implements RuleOptions.Evidence {
         return run;
     }
 
+    /** Rules on write run before the contract, which then judges what they have made. */
+    void compare(Transform rule, Reading contract, RuleReport report) {
+        List<CopiedRecord> changed = recent.copies();
+        run(rule, changed, new Fates());
+        List<String> reasons = violations(contract, changed);
+        reasons.removeAll(violations(contract, recent.copies()));
+        reasons.stream()
+                .findFirst()
+                .ifPresent(reason -> report.warn(
+                        "the topic's contract sees the changed records, and takes good ones for bad: " + reason));
+    }
+
+    private List<String> violations(Reading contract, List<CopiedRecord> records) {
+        TypedBatch batch = typed.open(contract, topic.name(), null, records);
+        batch.ready().toCompletableFuture().join();
+        List<String> reasons = new ArrayList<>();
+        for (CopiedRecord record : records) {
+            try {
+                batch.typed(record).check();
+            } catch (BadRecordException bad) {
+                reasons.add("offset=" + record.offset() + " " + bad.reason());
+            } catch (UndecidedException undecided) {
+                // It says nothing of the rule.
+            }
+        }
+        return reasons;
+    }
+
     /** How many recent records the rule hits. */
     int hits(Transform rule) {
         return run(rule, recent.copies(), new Fates()).hits();
@@ -137,7 +165,12 @@ final class RuleTrial implements RuleOptions.Evidence {
             String fate = run.isBlocked() || rule.ifUnreadable() == Transform.Unreadable.FAIL
                     ? "clients get an error for"
                     : rule.ifUnreadable() == Transform.Unreadable.SKIP ? "the rule skips" : "the rule passes unchanged";
-            report.warn(fate + " some of the recent records: " + run.problem());
+            boolean isAll = run.unreadable()
+                    == records.stream().filter(record -> record.value() != null).count();
+            report.warn(fate + (isAll ? " all" : " some of the") + " recent records: " + run.problem()
+                    + (isAll && String.valueOf(run.problem()).contains("must be JSON")
+                            ? "; for Avro or Protobuf without a schema id, give the schema to contract:set"
+                            : ""));
         } else if (run.hits() == 0 && records.stream().anyMatch(record -> record.value() != null)) {
             report.warn("the rule hits none of the recent records");
         }

@@ -13,6 +13,7 @@ import io.gregor.rules.RuleJson;
 import io.gregor.rules.Tally;
 import io.gregor.rules.TopicArgument;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.RuleKeys;
 import io.gregor.shared.shell.JsonNames;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +98,9 @@ public final class TransformCommands implements CommandProvider {
     public Map<String, Object> set(CommandCall call) throws InterruptedException {
         ClusterMetadata.Topic topic = TopicArgument.of(call, AclOperation.ALTER_CONFIGS, metadata);
         RuleTrial trial = new RuleTrial(transforms.typed, topic, RecentRecords.of(call, topic, topics));
-        return new RuleChange(call, transforms, topic.name(), trial).run(stored(topic.name()));
+        return new RuleChange(call, transforms, topic.name(), trial)
+                .run(stored(topic.name()), () -> metadata.settings(topic.name(), RuleKeys.ofContract())
+                        .map(RuleKeys::contract));
     }
 
     @ShellCommand(

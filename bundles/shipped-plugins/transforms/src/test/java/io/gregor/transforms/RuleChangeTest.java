@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.shell.Rows;
 import io.gregor.shared.layout.LayoutKeys;
+import io.gregor.shared.layout.RuleKeys;
 import io.gregor.testing.FakeCommandCall;
 import io.gregor.testing.FakeFetchedRecords;
 import java.util.List;
@@ -39,7 +40,9 @@ class RuleChangeTest extends TransformsFixture {
             {"age":1}                                  | --hide=value.age=2   | hits none of the recent records
             {"before":null,"after":{"card":"1"}}       | --mask=after.card    | mask value.*.card
             {"card":"41111111","note":"pay 41111111"}  | --mask=card          | also elsewhere in the value
-            card=1                                     | --mask=card          | the rule skips some
+            {"ssn":"1","boss":{"ssn":"2"}}             | --mask=ssn           | value.boss.ssn is named like a masked one
+            {"schema":{"type":"struct","fields":[{"field":"m","type":"map","values":{"type":"string"}}]},"payload":{"m":{"ssn":"1"}}} | --mask=m.snn | value.m is a map
+            card=1                                     | --mask=card          | give the schema to contract:set
             """)
     void trialWarnsOfARuleThatProtectsTooLittle(String value, String option, String warning)
             throws InterruptedException {
@@ -77,6 +80,17 @@ class RuleChangeTest extends TransformsFixture {
 
         assertThat(result).containsEntry("tried", 0).doesNotContainKey("examples");
         assertThat(((Rows) result.get("warnings")).cells().toString()).contains("was not tried");
+    }
+
+    @Test
+    void maskOnWriteWarnsOfTheContractAndTheConditionThatItBreaks() throws InterruptedException {
+        stored.add("{\"mail\":\"a@example.com\",\"level\":\"secret\",\"levels\":1}");
+        settings.put(RuleKeys.CONDITIONS, "value.mail.isEmail()");
+        set("h", "--hide=value.level=secret");
+
+        assertThat(warnings("r", "--mask=mail", "--mask=level", "--on=write"))
+                .contains("takes good ones for bad", "rule=h no longer finds");
+        assertThat(warnings("other", "--mask=levels", "--on=write")).isEmpty();
     }
 
     @Test

@@ -63,12 +63,32 @@ final class JsonMasker {
                     walk(below, fieldOf(shape, name));
                 }
             }
+        } else if (token == JsonToken.START_ARRAY && shape.kind() == Shape.Kind.MAP) {
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                walkEntry(fields, shape.parts().get(0));
+            }
         } else if (token == JsonToken.START_ARRAY) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 walk(fields, itemOf(shape));
             }
         } else if (token != JsonToken.VALUE_NULL && fields.covers(parser.getText())) {
             replace(shape);
+        }
+    }
+
+    /** JsonConverter writes a map whose keys are no texts as an array of pairs. */
+    private void walkEntry(PathTree fields, Shape ofValues) throws IOException {
+        if (parser.currentToken() != JsonToken.START_ARRAY || parser.nextToken() == JsonToken.END_ARRAY) {
+            throw new Violation("", "envelope: an entry of a map must be a pair");
+        }
+        PathTree below = fields.child(parser.getText());
+        parser.skipChildren();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            if (below == null) {
+                parser.skipChildren();
+            } else {
+                walk(below, ofValues);
+            }
         }
     }
 

@@ -1,0 +1,62 @@
+package io.gregor.shared.layout;
+
+import io.gregor.api.schemas.Reading;
+import java.util.List;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The settings that hold a topic's contract and transforms. Each plugin reads the other's, to see a clash. Immutable. */
+public final class RuleKeys {
+    public static final String CONDITIONS = LayoutKeys.PREFIX + "rules";
+    public static final String VERSION = LayoutKeys.PREFIX + "version";
+    public static final int NEWEST_VERSION = 2;
+
+    private RuleKeys() {}
+
+    /** New keys of what a contract demands. */
+    public static ConfigDef ofContract() {
+        return LayoutKeys.addTo(
+                new ConfigDef()
+                        .define(
+                                CONDITIONS,
+                                ConfigDef.Type.STRING,
+                                "",
+                                Importance.HIGH,
+                                "Expressions in CEL over key, value, headers, timestamp, now and principal, one on each line.")
+                        .define(
+                                VERSION,
+                                ConfigDef.Type.INT,
+                                1,
+                                ConfigDef.Range.between(1, NEWEST_VERSION),
+                                Importance.LOW,
+                                "With 2, rules tell set fields from unset ones as Avro and Protobuf do; contract:set writes it."));
+    }
+
+    /** What a contract demands. Throws an IllegalArgumentException for the user. */
+    public static Reading contract(AbstractConfig settings) {
+        List<String> conditions = settings.getString(CONDITIONS)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
+        Reading reading = Reading.of(LayoutKeys.KEY.read(settings), LayoutKeys.VALUE.read(settings))
+                .withConditions(conditions);
+        return settings.getInt(VERSION) == 1 ? reading.withoutPresence() : reading;
+    }
+
+    /** The key of the transforms on {@code read} or on {@code write}. */
+    public static String transforms(String direction) {
+        return "filter.transforms-" + direction + ".rules";
+    }
+
+    /** The definition of {@link #transforms}. */
+    public static ConfigDef ofTransforms(String direction) {
+        return new ConfigDef()
+                .define(
+                        transforms(direction),
+                        ConfigDef.Type.STRING,
+                        "{}",
+                        Importance.HIGH,
+                        "The rules on " + direction + " by name, in JSON; the commands transform:* edit them.");
+    }
+}
