@@ -7,4 +7,6 @@
 <suppressions>
   <!-- It only makes the parts of replication and delegates to them. Its length is that of the interface Replicas. -->
   <suppress checks="FileLength" files="/ReplicaManager\.java$"/>
+  <!-- Its logs and its leadership change together, under one lock. The rest is accessors. -->
+  <suppress checks="FileLength" files="/partition/Partition\.java$"/>
 </suppressions>

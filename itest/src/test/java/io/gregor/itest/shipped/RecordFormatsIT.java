@@ -1,12 +1,12 @@
 package io.gregor.itest.shipped;
 
-import io.gregor.itest.cluster.Waits;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
+import io.gregor.itest.cluster.Waits;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.Duration;

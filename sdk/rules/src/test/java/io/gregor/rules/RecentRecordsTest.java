@@ -20,7 +20,10 @@ class RecentRecordsTest {
         RecentRecords recent = read();
 
         assertThat(recent.caveat()).isEmpty();
-        assertThat(recent.all()).hasSize(1_000).extracting(ConsumerRecord::offset).allMatch(offset -> offset >= 300);
+        assertThat(recent.all())
+                .hasSize(1_000)
+                .extracting(ConsumerRecord::offset)
+                .allMatch(offset -> offset >= 300);
     }
 
     @Test

@@ -95,7 +95,8 @@ final class RuleOptions {
         }
         Predicate<String> isOfValue = call.has("--mask")
                 ? text -> MaskAction.guess(text)
-                        .filter(guess -> text.startsWith(Part.KEY.word()) && evidence.presence(guess).contains(true))
+                        .filter(guess -> text.startsWith(Part.KEY.word())
+                                && evidence.presence(guess).contains(true))
                         .isPresent()
                 : text -> MaskAction.guess(text).isPresent();
         return rule.with(

@@ -118,9 +118,7 @@ final class AvroMasker {
 
     private byte[] replacement(AvroSchema schema, JsonNode original) {
         return switch (schema.type) {
-            case STRING ->
-                sized(Utils.utf8(
-schema.textType.masked(original.textValue(), replacer)));
+            case STRING -> sized(Utils.utf8(schema.textType.masked(original.textValue(), replacer)));
             case INT, LONG ->
                 number(schema.time == null ? replacer.integer(original.bigIntegerValue(), schema.bits()) : 0);
             case FLOAT ->

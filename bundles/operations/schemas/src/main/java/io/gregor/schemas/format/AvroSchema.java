@@ -53,7 +53,9 @@ final class AvroSchema implements CompiledSchema, Shape {
         type = schema.getType();
         logicalType = Objects.toString(schema.getProp("logicalType"), "");
         isUuid = logicalType.equals("uuid");
-        Object allowed = schema.getObjectProp("connect.parameters") instanceof Map<?, ?> parameters ? parameters.get("allowed") : null;
+        Object allowed = schema.getObjectProp("connect.parameters") instanceof Map<?, ?> parameters
+                ? parameters.get("allowed")
+                : null;
         textType = isUuid
                 ? TextType.UUID
                 : new TextType(Objects.toString(schema.getProp("connect.name"), ""), Objects.toString(allowed, ""));

@@ -167,7 +167,10 @@ final class ConnectSchema implements CompiledSchema, Shape {
 
     @Override
     public String maskedText(String original, Replacer replacer) {
-        return new TextType(text.path("name").asText(), text.path("parameters").path("allowed").asText()).masked(original, replacer);
+        return new TextType(
+                        text.path("name").asText(),
+                        text.path("parameters").path("allowed").asText())
+                .masked(original, replacer);
     }
 
     @Override

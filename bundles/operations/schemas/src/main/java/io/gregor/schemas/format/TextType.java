@@ -15,7 +15,8 @@ record TextType(String name, String allowed) {
     String masked(String original, Replacer replacer) {
         return switch (name) {
             case "io.debezium.data.Uuid" -> replacer.uuid(original);
-            case "io.debezium.data.Json" -> TextNode.valueOf(replacer.text(original)).toString();
+            case "io.debezium.data.Json" ->
+                TextNode.valueOf(replacer.text(original)).toString();
             case "io.debezium.data.Xml" -> "<masked/>";
             case "io.debezium.data.Enum", "io.debezium.data.EnumSet" -> {
                 List<String> symbols = List.of(allowed.split(",", -1));
