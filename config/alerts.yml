@@ -68,22 +68,22 @@ groups:
       # A counter appears with its first event, which increase() does not see.
       - alert: GregorTransformSkips
         expr: >-
-          increase(gregor_plugin_transform_records_total{result="skipped"}[10m]) > 0
-          or (gregor_plugin_transform_records_total{result="skipped"} > 0 unless gregor_plugin_transform_records_total offset 10m)
+          increase(plugin_transform_records_total{result="skipped"}[10m]) > 0
+          or (plugin_transform_records_total{result="skipped"} > 0 unless plugin_transform_records_total offset 10m)
         labels: {severity: warning}
         annotations:
           summary: "The rule {{ $labels.rule }} skips records of {{ $labels.topic }} that it cannot read. Run transform:hits."
       - alert: GregorTransformBlocks
         expr: >-
-          increase(gregor_plugin_transform_records_total{result="blocked"}[2m]) > 0
-          or (gregor_plugin_transform_records_total{result="blocked"} > 0 unless gregor_plugin_transform_records_total offset 2m)
+          increase(plugin_transform_records_total{result="blocked"}[2m]) > 0
+          or (plugin_transform_records_total{result="blocked"} > 0 unless plugin_transform_records_total offset 2m)
         labels: {severity: critical}
         annotations:
           summary: "The rule {{ $labels.rule }} stops clients of {{ $labels.topic }}. Run transform:hits."
       - alert: GregorContractUndecided
         expr: >-
-          increase(gregor_plugin_contract_undecided_batches_total[2m]) > 0
-          or (gregor_plugin_contract_undecided_batches_total unless gregor_plugin_contract_undecided_batches_total offset 2m)
+          increase(plugin_contract_undecided_batches_total[2m]) > 0
+          or (plugin_contract_undecided_batches_total unless plugin_contract_undecided_batches_total offset 2m)
         labels: {severity: critical}
         annotations:
           summary: "The contract of {{ $labels.topic }} lacks a schema, and refuses producers. Check the schema registry."

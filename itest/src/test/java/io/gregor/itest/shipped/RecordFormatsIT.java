@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.cluster.Waits;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +98,7 @@ class RecordFormatsIT {
     }
 
     @Test
-    void consumerStopsAtARenamedFieldAndGoesOnOnceItIsMasked() throws InterruptedException {
+    void consumerStopsAtARenamedFieldAndGoesOnOnceItIsMasked() throws IOException, InterruptedException {
         operator.run("topic:create " + topic);
         operator.run("transform:set " + topic + " r --mask card");
         write(ROW.formatted("card", "4111"));
@@ -106,10 +108,20 @@ class RecordFormatsIT {
         assertThat(readUpTo(1)).containsExactly(ROW.formatted("card", "***"));
         assertThatThrownBy(() -> readUpTo(2)).isInstanceOf(TopicAuthorizationException.class);
         assertThat(operator.run("transform:hits " + topic)).contains("has lost the masked field=value.card");
+        assertAlertSeesTheBlock();
 
         operator.run("transform:set " + topic + " r --mask card --mask pan --accept-schema inline");
         readFromTheStart();
         assertThat(readUpTo(2)).containsExactly(ROW.formatted("card", "***"), ROW.formatted("pan", "***"));
+    }
+
+    private void assertAlertSeesTheBlock() throws IOException {
+        String metric = "plugin_transform_records_total";
+        assertThat(Path.of("../config/alerts.yml")).content().contains("(" + metric + "{result=\"blocked\"}");
+        try (InputStream page = SharedNode.HTTP.resolve("/metrics").toURL().openStream()) {
+            assertThat(new String(page.readAllBytes(), ISO_8859_1))
+                    .containsPattern("\n" + metric + "\\{.*result=\"blocked\".*topic=\"" + topic + "\"} [1-9]");
+        }
     }
 
     /** The tables have no quotes, and name schema files without their folder. */
