@@ -45,7 +45,7 @@ async function read() {
   await new Promise(done =>
     consumer.run({
       eachMessage: async ({ partition, message: { offset, value, headers } }) => {
-        if (records.push([partition, offset, value, Object.values(headers)[0]].join(' ')) >= Number(number)) done()
+        if (records.push([partition, offset, value, ...Object.values(headers)].join(' ')) >= Number(number)) done()
       },
     })
   )

@@ -34,14 +34,14 @@ def read_librdkafka():
     while True:
         record = consumer.poll()
         assert not record.error(), record.error()
-        yield record.partition(), record.offset(), record.value(), record.headers()[0][1]
+        yield record.partition(), record.offset(), record.value(), record.headers() or []
 
 
 def read_kafka_python():
     from kafka import KafkaConsumer
     # Without a native library, it computes checksums in Python.
     for record in KafkaConsumer(topic, bootstrap_servers=bootstrap, auto_offset_reset="earliest", check_crcs=False):
-        yield record.partition, record.offset, record.value, record.headers[0][1]
+        yield record.partition, record.offset, record.value, record.headers
 
 
 write, read = (write_librdkafka, read_librdkafka) if library == "LIBRDKAFKA" else (write_kafka_python, read_kafka_python)
@@ -50,4 +50,5 @@ if command == "write":
         write(line.split() for line in lines)
 else:
     with open(file, "wb") as lines:
-        lines.writelines(b"%d %d %s %s\n" % record for record in itertools.islice(read(), int(number)))
+        for partition, offset, value, headers in itertools.islice(read(), int(number)):
+            lines.write(b" ".join([b"%d %d" % (partition, offset), value, *(text for _, text in headers)]) + b"\n")
