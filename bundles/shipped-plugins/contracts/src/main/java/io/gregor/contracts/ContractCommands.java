@@ -108,7 +108,7 @@ public final class ContractCommands implements CommandProvider {
         RuleReport report = new ContractTrial(contract, contracts.typed, name, RecentRecords.of(call, topic, topics))
                 .run(call, stored(name).flatMap(ContractCommands::readable));
         requireReadable(call, name, contract::layout);
-        new TopicTransforms(metadata, name).warnOfWrites(report);
+        new TopicTransforms(metadata, name).warnOfWrites(contract.reading(), report);
         Map<String, String> force = call.has("--force") ? Map.of("gregor.force", "true") : Map.of();
         changes.putAll(force);
         String target = ContractKeys.deadLetterTopic(name, settings);

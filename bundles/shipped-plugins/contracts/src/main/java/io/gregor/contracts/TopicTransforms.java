@@ -1,7 +1,9 @@
 package io.gregor.contracts;
 
 import io.gregor.api.cluster.ClusterMetadata;
+import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.Layout;
+import io.gregor.api.schemas.Reading;
 import io.gregor.api.shell.CommandCall;
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.RuleReport;
@@ -14,10 +16,8 @@ import java.util.stream.Stream;
 record TopicTransforms(ClusterMetadata metadata, String topic) {
     /** Refuses to take away the schema by which transforms read the stored records, which carry none. */
     void requireReadable(CommandCall call, Layout before, Layout after) {
-        // Another version of a Protobuf schema reads the same fields by their numbers.
-        boolean isLost = before.kind() == Layout.Kind.AVRO
-                ? !before.equals(after)
-                : before.kind() == Layout.Kind.PROTOBUF && after.kind() != Layout.Kind.PROTOBUF;
+        boolean isLost = (before.kind() == Layout.Kind.AVRO || before.kind() == Layout.Kind.PROTOBUF)
+                && !withoutSpaces(before).equals(withoutSpaces(after));
         List<String> names = Stream.concat(applied("read"), applied("write"))
                 .filter(rule -> rule.getValue().fields().has("version"))
                 .map(Map.Entry::getKey)
@@ -29,10 +29,28 @@ record TopicTransforms(ClusterMetadata metadata, String topic) {
         }
     }
 
-    void warnOfWrites(RuleReport report) {
-        applied("write")
-                .forEach(rule -> report.warn("the contract sees records as transform=" + rule.getKey()
-                        + " has changed them; those stored before that rule were tried unchanged"));
+    private static Layout withoutSpaces(Layout layout) {
+        return new Layout(
+                layout.kind(),
+                layout.schema().replaceAll("\\s", ""),
+                layout.imports(),
+                layout.subjects(),
+                layout.message());
+    }
+
+    /** Rules on write run before the contract, which then judges what they have made. */
+    void warnOfWrites(Reading contract, RuleReport report) {
+        applied("write").forEach(rule -> {
+            rule.getValue().texts("mask").stream()
+                    .map(text -> FieldPath.parse(text.replaceFirst("^\\.", "")))
+                    .filter(path -> RuleKeys.names(contract, path))
+                    .forEach(path -> report.warn("transform=" + rule.getKey() + " masks field=" + path
+                            + " on write, before the contract checks it"));
+            if (!rule.getValue().texts("connect").isEmpty()) {
+                report.warn(
+                        "transform=" + rule.getKey() + " changes records on write, before the contract checks them");
+            }
+        });
     }
 
     private Stream<Map.Entry<String, RuleJson>> applied(String direction) {

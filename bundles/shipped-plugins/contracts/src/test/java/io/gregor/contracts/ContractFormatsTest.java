@@ -79,8 +79,22 @@ class ContractFormatsTest extends ContractsFixture {
         settings.put(RuleKeys.transforms("write"), "{\"r\":{\"mask\":\"note\",\"version\":\"2\"}}");
 
         assertThatThrownBy(() -> set(FILES, "--avro=double.avsc")).hasMessageContaining("transforms=[r]");
-        assertThat(set(FILES, "--mode=reject")).containsKey("warnings");
-        assertThat(set(FILES, "--avro=double.avsc", "--force")).containsKey("replaces");
+        assertThat(set(FILES, "--avro=order.avsc", "--rule=value.net > 0")).doesNotContainKey("warnings");
+        assertThat(set(FILES, "--rule=has(value.note)")).containsKey("warnings");
+        assertThat(set(FILES, "--protobuf=order.proto", "--rule=none", "--force"))
+                .containsKey("replaces");
+    }
+
+    @Test
+    void renamedFieldOfProtobufDoesNotUncoverStoredRecords(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("a.proto"), "syntax = \"proto3\"; message A { string pan = 1; }");
+        Files.writeString(folder.resolve("indented.proto"), "syntax = \"proto3\";\nmessage A {\n  string pan = 1;\n}");
+        Files.writeString(folder.resolve("b.proto"), "syntax = \"proto3\"; message A { string card = 1; }");
+        set(folder, "--protobuf=a.proto");
+        settings.put(RuleKeys.transforms("read"), "{\"r\":{\"mask\":\"pan\",\"version\":\"2\"}}");
+
+        set(folder, "--protobuf=indented.proto");
+        assertThatThrownBy(() -> set(folder, "--protobuf=b.proto")).hasMessageContaining("transforms=[r]");
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.gregor.rules.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,13 +63,6 @@ record Hide(Reading reading, List<List<Comparison>> alternatives, @Nullable Tomb
             alternatives.add(all.stream().flatMap(Optional::stream).toList());
         }
         return Optional.of(List.copyOf(alternatives));
-    }
-
-    /** Whether the condition names the field, or one inside it. */
-    boolean reads(FieldPath path) {
-        Pattern named = Pattern.compile(Pattern.quote(path.toString()) + "\\b");
-        return Stream.concat(reading.fields().stream().map(FieldPath::toString), reading.conditions().stream())
-                .anyMatch(text -> named.matcher(text).find());
     }
 
     /** Whether all tombstones are alike to it. */

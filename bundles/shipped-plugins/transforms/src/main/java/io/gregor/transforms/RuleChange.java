@@ -6,6 +6,7 @@ import io.gregor.api.shell.CommandCall;
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.RuleReport;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.RuleKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +84,7 @@ final class RuleChange {
                 if (other.action() instanceof Hide hide
                         && (mask.name().equals(name) || other.name().equals(name))) {
                     mask.action().reading().mask().paths().stream()
-                            .filter(hide::reads)
+                            .filter(path -> RuleKeys.names(hide.reading(), path))
                             .forEach(path -> report.warn("rule=" + mask.name() + " masks field=" + path
                                     + " on write, so rule=" + other.name() + " no longer finds the records to hide"));
                 }

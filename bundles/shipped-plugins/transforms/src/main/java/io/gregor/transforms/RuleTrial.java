@@ -17,6 +17,7 @@ import io.gregor.rules.CopiedRecord;
 import io.gregor.rules.RecentRecords;
 import io.gregor.rules.RuleReport;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.RuleKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -104,6 +105,10 @@ final class RuleTrial implements RuleOptions.Evidence {
 
     /** Rules on write run before the contract, which then judges what they have made. */
     void compare(Transform rule, Reading contract, RuleReport report) {
+        rule.action().reading().mask().paths().stream()
+                .filter(path -> RuleKeys.names(contract, path))
+                .forEach(
+                        path -> report.warn("the rule masks field=" + path + " before the topic's contract checks it"));
         List<CopiedRecord> changed = recent.copies();
         run(rule, changed, new Fates());
         List<String> reasons = violations(contract, changed);

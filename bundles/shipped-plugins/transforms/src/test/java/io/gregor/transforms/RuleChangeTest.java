@@ -94,6 +94,13 @@ class RuleChangeTest extends TransformsFixture {
     }
 
     @Test
+    void maskOnWriteWarnsOfTheContractOfAnEmptyTopic() throws InterruptedException {
+        settings.put(RuleKeys.CONDITIONS, "value.mail.isEmail()");
+
+        assertThat(warnings("r", "--mask=mail", "--on=write")).contains("before the topic's contract checks it");
+    }
+
+    @Test
     void operatorChoosesWhatBecomesOfTombstones() throws InterruptedException {
         settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, "compact");
         assertThat(warnings("own", "--hide=value.tenant!={user}")).contains("tombstones are hidden");

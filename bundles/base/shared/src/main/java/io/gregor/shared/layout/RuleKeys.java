@@ -1,7 +1,10 @@
 package io.gregor.shared.layout;
 
+import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.Reading;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -42,6 +45,13 @@ public final class RuleKeys {
         Reading reading = Reading.of(LayoutKeys.KEY.read(settings), LayoutKeys.VALUE.read(settings))
                 .withConditions(conditions);
         return settings.getInt(VERSION) == 1 ? reading.withoutPresence() : reading;
+    }
+
+    /** Whether a rule's conditions or fields name this field, or one inside it. */
+    public static boolean names(Reading rule, FieldPath path) {
+        Pattern named = Pattern.compile(Pattern.quote(path.toString()) + "\\b");
+        return Stream.concat(rule.fields().stream().map(FieldPath::toString), rule.conditions().stream())
+                .anyMatch(text -> named.matcher(text).find());
     }
 
     /** The key of the transforms on {@code read} or on {@code write}. */
