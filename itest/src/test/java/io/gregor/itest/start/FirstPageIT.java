@@ -26,7 +26,7 @@ class FirstPageIT {
                 home.resolve("server.properties"),
                 onFreePorts(GregorProcess.DISTRIBUTION.resolve("config/server.properties")));
 
-        new WalkThrough(home, ROOT, Map.of("GREGOR_CONFIG_DIR", home.toString())).follow(page);
+        new WalkThrough(home, ROOT, Map.of("GREGOR_CONFIG_DIR", home.toString())).follow(page, 6);
     }
 
     /** A port gets the same replacement in the page and in the node's configuration. */

@@ -22,7 +22,7 @@ class PluginPagesIT {
                 GregorProcess.DISTRIBUTION.toAbsolutePath().resolve("bin") + File.pathSeparator + System.getenv("PATH");
 
         new WalkThrough(home, home, Map.of("GREGOR_HOME", node.home().toString(), "PATH", path))
-                .follow(page.replace("127.0.0.1:9092", node.bootstrap()));
+                .follow(page.replace("127.0.0.1:9092", node.bootstrap()), 5);
 
         new Operator(node.home()).run("plugin:disable " + plugin + " --cluster --force");
     }

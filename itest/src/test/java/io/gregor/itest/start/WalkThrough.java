@@ -38,13 +38,14 @@ record WalkThrough(Path home, Path directory, Map<String, String> environment) {
 
     private record Step(String commands, String shown) {}
 
-    void follow(String page) throws IOException, InterruptedException {
+    /** @param leastShown how many steps must have a {@code text} block, so that a changed page cannot pass unchecked */
+    void follow(String page, int leastShown) throws IOException, InterruptedException {
         assumeTrue(isInstalled("kcat"), "the page needs kcat, which .ci/run installs");
         List<Step> steps = STEP.matcher(page)
                 .results()
                 .map(step -> new Step(step.group(1), step.group(2) == null ? "" : step.group(2)))
                 .toList();
-        assertThat(steps).filteredOn(step -> !step.shown().isEmpty()).hasSizeGreaterThan(3);
+        assertThat(steps).filteredOn(step -> !step.shown().isEmpty()).hasSizeGreaterThanOrEqualTo(leastShown);
 
         String[] printed = run(steps).split(END_OF_STEP + "\n", -1);
 
