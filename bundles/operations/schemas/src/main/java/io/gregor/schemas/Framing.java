@@ -57,21 +57,22 @@ record Framing(Batch batch, Decoder decoder, FilteredRecord record, ByteBuffer b
         ByteBuffer rest = bytes.duplicate();
         ByteBuffer claim = decoder.claim(rest, record);
         SchemaId id = decoder.id(claim);
-        String subjects = String.join(" or ", decoder.subjects());
         if (id == null) {
-            throw foreign("subject: must have the id of a schema of " + subjects + "; use the registry's serializer");
+            throw foreign("subject: must have the id of a schema of " + subjects() + "; use the registry's serializer");
         }
         CompiledSchema schema = batch.schemas
                 .get(id)
-                .orElseThrow(() -> foreign("subject: schema " + id.number() + " must be a version of " + subjects))
+                .orElseThrow(() -> foreign("subject: schema " + id.number() + " must be a version of " + subjects()))
                 .schema()
                 .select(claim);
-        if (!decoder.message().isEmpty()
-                && !schema.message().isEmpty()
-                && !("." + schema.message()).endsWith("." + decoder.message())) {
+        if (!decoder.message().isEmpty() && !schema.message().isEmpty() && !schema.isMessage(decoder.message())) {
             throw new Violation("", "protobuf: must be a message " + decoder.message());
         }
         return new Payload(schema, bytes, rest.position(), Utils.toArray(rest), id, false);
+    }
+
+    private String subjects() {
+        return String.join(" or ", decoder.subjects());
     }
 
     private Violation foreign(String otherwise) {
@@ -142,8 +143,8 @@ record Framing(Batch batch, Decoder decoder, FilteredRecord record, ByteBuffer b
     }
 
     /**
-     * A key of which no field is named, or a value that is masked whole. It is a text, unless it has a schema. A number of eight bytes can look as if it had
-     * an id, and must not depend on the registry.
+     * Reads a key of which no field is named, or a value that is masked whole. It counts as a text unless it has a schema.
+     * A number of eight bytes can look as if it had a schema id, so it also counts as a text while the registry is away.
      *
      * @param keepsJson whether JSON counts as a schema, because it must stay JSON
      */

@@ -77,7 +77,7 @@ final class MaskReview {
                                 && branches.stream().noneMatch(one -> one.accepts(NullNode.instance)))) {
             warnings.add("field=" + path + " must not be null by its schema, so it gets *** or zero instead");
         }
-        if (keepsDifferences(mask.replacement())
+        if (!batch.replacer().isConstant()
                 && known.stream()
                         .flatMap(shape -> Shapes.at(shape, path.names()).stream())
                         .anyMatch(one -> CONSTANT.contains(one.kind()))) {
@@ -106,10 +106,6 @@ final class MaskReview {
         }
     }
 
-    private static boolean keepsDifferences(Mask.Replacement replacement) {
-        return replacement instanceof Mask.Hash || replacement instanceof Mask.Last;
-    }
-
     private static boolean isBinaryNumber(@Nullable ByteBuffer key) {
         return key != null
                 && (key.remaining() == Long.BYTES || key.remaining() == Integer.BYTES)
@@ -125,7 +121,7 @@ final class MaskReview {
         if (lacking.size() < all.size()) {
             lacking.stream()
                     .flatMap(one -> Stream.ofNullable(one.id()))
-                    .filter(id -> !mask.renames().acceptedIds().contains(String.valueOf(id.number())))
+                    .filter(id -> !mask.renames().acceptedIds().contains(id.number()))
                     .forEach(id -> warnings.add("schema=" + id.number() + " of some recent records lacks field=" + path
                             + "; if it has it under another name, mask that too"));
         } else if (all.stream().anyMatch(Payload::isInline)

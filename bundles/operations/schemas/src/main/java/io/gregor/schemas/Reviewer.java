@@ -128,7 +128,7 @@ final class Reviewer {
             CompiledSchema schema = decoder.message().isEmpty()
                     ? found.schema()
                     : found.schema().sibling(decoder.message());
-            if (!decoder.message().isEmpty() && !("." + schema.message()).endsWith("." + decoder.message())) {
+            if (!decoder.message().isEmpty() && !schema.isMessage(decoder.message())) {
                 report.accept("message=" + decoder.message() + " must be a message of Protobuf in subject=" + subject);
             }
             return Optional.of(schema);

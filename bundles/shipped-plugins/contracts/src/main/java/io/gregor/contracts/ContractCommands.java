@@ -17,6 +17,7 @@ import io.gregor.rules.RuleReport;
 import io.gregor.rules.Tally;
 import io.gregor.rules.TopicArgument;
 import io.gregor.rules.Words;
+import io.gregor.shared.layout.RuleKeys;
 import io.gregor.shared.shell.JsonNames;
 import java.time.Instant;
 import java.util.HashMap;
@@ -220,7 +221,7 @@ public final class ContractCommands implements CommandProvider {
                             settings.getString(ContractKeys.MODE),
                             schema(Part.KEY, settings),
                             schema(Part.VALUE, settings),
-                            ContractKeys.rules(settings),
+                            RuleKeys.conditions(settings),
                             sum(own, Verdict.PASSED),
                             sum(own, Verdict.VIOLATING),
                             sum(own, Verdict.UNCHECKED)));
@@ -256,7 +257,7 @@ public final class ContractCommands implements CommandProvider {
         shown.put("topic", topic);
         shown.put("mode", settings.getString(ContractKeys.MODE));
         Stream.of(Part.KEY, Part.VALUE).forEach(part -> shown.put(part.word(), schema(part, settings)));
-        shown.put("rules", ContractKeys.rules(settings));
+        shown.put("rules", RuleKeys.conditions(settings));
         shown.put("version", settings.getInt(ContractKeys.VERSION));
         shown.put(
                 "deadLetters",

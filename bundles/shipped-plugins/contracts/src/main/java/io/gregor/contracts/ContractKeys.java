@@ -3,7 +3,6 @@ package io.gregor.contracts;
 import io.gregor.rules.Words;
 import io.gregor.shared.layout.LayoutKeys;
 import io.gregor.shared.layout.RuleKeys;
-import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -37,10 +36,6 @@ final class ContractKeys {
 
     static Mode mode(AbstractConfig settings) {
         return Words.parse(Mode.class, "mode", settings.getString(MODE));
-    }
-
-    static List<String> rules(AbstractConfig settings) {
-        return settings.getString(RULES).lines().filter(line -> !line.isBlank()).toList();
     }
 
     static String deadLetterTopic(String topic, AbstractConfig settings) {

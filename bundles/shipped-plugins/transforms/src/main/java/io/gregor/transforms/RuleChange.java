@@ -39,15 +39,15 @@ final class RuleChange {
         Transform rule = parse(next);
         requireWorkable(rule);
         stored.named(name).ifPresent(before -> compare(before, next));
-        List<Transform> earlier = stored.with(next).all().stream()
+        List<Transform> all = stored.with(next).all().stream().map(this::parse).toList();
+        List<Transform> earlier = all.stream()
                 .takeWhile(one -> !one.name().equals(name))
                 .filter(one -> one.direction() == next.direction() && !(rule.action() instanceof Hide))
-                .map(this::parse)
                 .toList();
         if (rule.direction() == Direction.WRITE) {
             contract.get().ifPresent(demands -> trial.compare(rule, demands, report));
         }
-        warnOfBlindConditions(stored.with(next).all().stream().map(this::parse).toList());
+        warnOfBlindConditions(all);
         trial.run(rule, earlier, call.has("--dry-run"), report);
         return report.result("rule=" + name + " on=" + Words.of(rule.direction()) + " mode=" + Words.of(rule.mode())
                 + ": " + store(stored, rule));

@@ -150,7 +150,7 @@ final class RuleOptions {
         return without(rule, "expect").with("expect", expected).with("accept", ids);
     }
 
-    /** A field that comes and goes belongs to one of several kinds of records. */
+    /** Whether each record since the first with this field has it. Otherwise the topic holds several kinds of records. */
     private static boolean hasStayed(List<Boolean> presence) {
         return presence.indexOf(true) > presence.lastIndexOf(false);
     }

@@ -123,7 +123,7 @@ final class RuleRun {
         return example;
     }
 
-    /** That of the example. It quotes nothing of the record. */
+    /** Why the example could not be read or has stopped a client. It quotes nothing of the record. */
     @Nullable
     String problem() {
         return problem;

@@ -191,8 +191,11 @@ final class RuleTrial implements RuleOptions.Evidence {
         Collections.reverse(records);
         Rows rows = new Rows("PART=partition", "OFFSET", "WHEN", "RECORD");
         for (CopiedRecord record : records) {
+            if (rows.cells().size() == 2 * EXAMPLES) {
+                break;
+            }
             String after = fates.ofRecords.getOrDefault(record, shown(batch, record));
-            if (rows.cells().size() < 2 * EXAMPLES && !after.equals(before.get(record))) {
+            if (!after.equals(before.get(record))) {
                 int start = firstDifference(requireNonNull(before.get(record)), after);
                 rows.add(
                         record.original().partition(),

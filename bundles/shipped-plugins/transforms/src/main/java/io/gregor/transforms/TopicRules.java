@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,9 +44,7 @@ record TopicRules(List<Stored> all) {
     static String change(CommandCall call, String topic, UnaryOperator<TopicRules> change) {
         return call.changeTopic(topic, KEYS, stored -> {
             Map<String, @Nullable String> values = change.apply(of(stored)).settings();
-            values.entrySet()
-                    .removeIf(
-                            one -> Objects.equals(one.getValue(), stored.get(one.getKey())) && one.getValue() == null);
+            values.entrySet().removeIf(one -> one.getValue() == null && stored.get(one.getKey()) == null);
             if (call.has("--force")) {
                 values.put("gregor.force", "true");
             }

@@ -36,14 +36,18 @@ public final class RuleKeys {
                                 "With 2, rules tell set fields from unset ones as Avro and Protobuf do; contract:set writes it."));
     }
 
-    /** What a contract demands. Throws an IllegalArgumentException for the user. */
-    public static Reading contract(AbstractConfig settings) {
-        List<String> conditions = settings.getString(CONDITIONS)
+    /** A contract's conditions, one for each line of {@link #CONDITIONS}. */
+    public static List<String> conditions(AbstractConfig settings) {
+        return settings.getString(CONDITIONS)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .toList();
+    }
+
+    /** What a contract demands. Throws an IllegalArgumentException for the user. */
+    public static Reading contract(AbstractConfig settings) {
         Reading reading = Reading.of(LayoutKeys.KEY.read(settings), LayoutKeys.VALUE.read(settings))
-                .withConditions(conditions);
+                .withConditions(conditions(settings));
         return settings.getInt(VERSION) == 1 ? reading.withoutPresence() : reading;
     }
 

@@ -25,6 +25,11 @@ public interface CompiledSchema {
         return "";
     }
 
+    /** Whether its message has this name, with or without the package. */
+    default boolean isMessage(String name) {
+        return ("." + message()).endsWith("." + name);
+    }
+
     /** The message of that full name in the same file; this one if there is none. */
     default CompiledSchema sibling(String message) {
         return this;

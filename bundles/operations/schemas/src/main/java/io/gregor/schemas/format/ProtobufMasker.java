@@ -100,7 +100,8 @@ record ProtobufMasker(Replacer replacer) {
                     .build()
                     .toByteArray();
         }
-        boolean isWhole = type.getFile().getName().matches("google/(protobuf|type)/.*")
+        String file = type.getFile().getName();
+        boolean isWhole = (file.startsWith("google/protobuf/") || file.startsWith("google/type/"))
                 && !MessageNode.isJson(type)
                 && !MessageNode.isWrapper(type);
         boolean isAny = type.getFullName().equals("google.protobuf.Any");

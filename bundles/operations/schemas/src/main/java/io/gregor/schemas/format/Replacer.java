@@ -43,7 +43,7 @@ public final class Replacer {
     }
 
     /** Whether the result is the same for each value. */
-    boolean isConstant() {
+    public boolean isConstant() {
         return replacement instanceof Mask.Fixed || isNull();
     }
 

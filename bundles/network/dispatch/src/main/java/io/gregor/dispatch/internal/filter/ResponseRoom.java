@@ -27,7 +27,7 @@ public final class ResponseRoom {
     /** A response that is unread for this long loses its connection, if another one finds no room. */
     static final long PATIENCE_MS = 15_000;
 
-    /** For so long after a refusal, like readers are refused before their records are filtered. */
+    /** For so long after a refusal, its principal is refused on that topic before any filter runs. */
     static final long REFUSED_MS = 1_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ResponseRoom.class);
@@ -133,7 +133,7 @@ public final class ResponseRoom {
             this.request = request;
         }
 
-        /** Whether a like reader has just found no room, and there still is none. That counts as a refusal. */
+        /** Whether this principal has just found no room on this topic, and there still is none. That counts as a refusal. */
         boolean isHopeless(String topic) {
             synchronized (lock) {
                 Refusal last = refused.isEmpty() ? null : refused.get(reader(topic));
