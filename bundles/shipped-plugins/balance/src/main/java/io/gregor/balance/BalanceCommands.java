@@ -107,7 +107,7 @@ public final class BalanceCommands implements CommandProvider {
             arguments = NODES)
     public String restore(CommandCall call) {
         requireIdle();
-        return call.changeCluster(cluster.wishes().released(Wishes.ids(call.arguments())));
+        return call.changeCluster(cluster.settings().released(BalanceSettings.ids(call.arguments())));
     }
 
     @ShellCommand(
@@ -140,7 +140,7 @@ public final class BalanceCommands implements CommandProvider {
     }
 
     private Set<Integer> registered(CommandCall call) {
-        Set<Integer> ids = Wishes.ids(call.arguments());
+        Set<Integer> ids = BalanceSettings.ids(call.arguments());
         List<Integer> all = cluster.metadata.brokers().stream()
                 .map(ClusterMetadata.Broker::id)
                 .toList();
@@ -159,34 +159,34 @@ public final class BalanceCommands implements CommandProvider {
                     "dry run: it would copy " + Progress.size(Move.bytes(plan.moves())) + ", and nothing was changed");
         }
         requireIdle();
-        String order = Wishes.order(goal);
-        Wishes wishes = cluster.wishes();
-        Map<String, @Nullable String> values = new HashMap<>(Map.of(Wishes.ORDER, order));
+        String order = BalanceSettings.order(goal);
+        BalanceSettings settings = cluster.settings();
+        Map<String, @Nullable String> values = new HashMap<>(Map.of(BalanceSettings.ORDER, order));
         if (!leaving.isEmpty()) {
-            values.put(Wishes.LEAVING, Wishes.text(Wishes.with(wishes.leaving(), leaving), Set.of()));
+            values.put(BalanceSettings.LEAVING, BalanceSettings.text(BalanceSettings.with(settings.leaving(), leaving), Set.of()));
         }
         if (!demoted.isEmpty()) {
-            values.put(Wishes.DEMOTED, Wishes.text(Wishes.with(wishes.demoted(), demoted), Set.of()));
+            values.put(BalanceSettings.DEMOTED, BalanceSettings.text(BalanceSettings.with(settings.demoted(), demoted), Set.of()));
         }
         call.changeCluster(values);
         if (call.has("--wait") && call.context().isEmpty()) {
             return plan.details(follow(call, order));
         }
         return plan.details(
-                wishes.isPaused()
+                settings.isPaused()
                         ? "ordered, but paused until balance:resume"
                         : "ordered; balance:wait shows the progress");
     }
 
     private PlanTable plan(Goal goal, Set<Integer> leaving, Set<Integer> demoted, long windowMs) {
-        Wishes wishes = cluster.wishes();
+        BalanceSettings settings = cluster.settings();
         Layout layout = new Survey(cluster)
-                .take(Wishes.with(wishes.leaving(), leaving), Wishes.with(wishes.demoted(), demoted), windowMs);
-        return new PlanTable(layout, Planner.plan(layout, goal), wishes);
+                .take(BalanceSettings.with(settings.leaving(), leaving), BalanceSettings.with(settings.demoted(), demoted), windowMs);
+        return new PlanTable(layout, Planner.plan(layout, goal), settings);
     }
 
     private void requireIdle() {
-        String order = cluster.wishes().order();
+        String order = cluster.settings().order();
         if (!order.isEmpty()) {
             throw new IllegalArgumentException(
                     "order=" + order.split(" ", 2)[0] + " is in progress; use balance:wait or balance:cancel");
@@ -195,7 +195,7 @@ public final class BalanceCommands implements CommandProvider {
 
     @ShellCommand(name = "balance:wait", help = "shows the progress until the moves have ended", readOnly = true)
     public String waitForEnd(CommandCall call) {
-        String order = cluster.wishes().order();
+        String order = cluster.settings().order();
         order = order.isEmpty() ? Progress.read(cluster).order() : order;
         return order.isEmpty() ? "nothing was ordered" : follow(call, order);
     }
@@ -204,19 +204,19 @@ public final class BalanceCommands implements CommandProvider {
     private String follow(CommandCall call, String order) {
         int number = followers.incrementAndGet();
         for (long waitedMs = 0; followers.get() - number < MAX_FOLLOWERS; waitedMs += POLL_MS) {
-            boolean isOrdered = cluster.wishes().order().equals(order);
+            boolean isOrdered = cluster.settings().order().equals(order);
             Progress progress = Progress.read(cluster);
             boolean hasBegun = progress.order().equals(order);
             if (!isOrdered && (!hasBegun || progress.hasEnded())) {
                 if (hasBegun && progress.state() == Progress.State.DONE) {
-                    return progress.line(cluster.wishes());
+                    return progress.line(cluster.settings());
                 }
                 throw new IllegalArgumentException(
                         hasBegun
-                                ? progress.line(cluster.wishes())
+                                ? progress.line(cluster.settings())
                                 : "the order was cancelled or replaced; see balance:show");
             }
-            call.progress((hasBegun ? progress.line(cluster.wishes()) : "waiting for a broker to begin")
+            call.progress((hasBegun ? progress.line(cluster.settings()) : "waiting for a broker to begin")
                     + (waitedMs < REMINDER_MS ? "" : " (" + waitedMs / REMINDER_MS + " min)"));
             cluster.pause(POLL_MS);
         }
@@ -228,13 +228,13 @@ public final class BalanceCommands implements CommandProvider {
             help = "starts no further moves until balance:resume; the moves in progress finish",
             console = Access.ALTER)
     public String pause(CommandCall call) {
-        return call.changeCluster(Map.of(Wishes.PAUSED, "true"));
+        return call.changeCluster(Map.of(BalanceSettings.PAUSED, "true"));
     }
 
     @ShellCommand(name = "balance:resume", help = "continues the moves after balance:pause", console = Access.ALTER)
     public String resume(CommandCall call) {
-        return cluster.wishes().isPaused()
-                ? call.changeCluster(Collections.singletonMap(Wishes.PAUSED, null))
+        return cluster.settings().isPaused()
+                ? call.changeCluster(Collections.singletonMap(BalanceSettings.PAUSED, null))
                 : "nothing is paused";
     }
 
@@ -243,15 +243,15 @@ public final class BalanceCommands implements CommandProvider {
             help = "rolls back the moves in progress, and drops those that have not started",
             console = Access.ALTER)
     public String cancel(CommandCall call) {
-        Wishes wishes = cluster.wishes();
-        if (wishes.order().isEmpty()) {
+        BalanceSettings settings = cluster.settings();
+        if (settings.order().isEmpty()) {
             return "nothing is in progress";
         }
-        call.changeCluster(Collections.singletonMap(Wishes.ORDER, null));
+        call.changeCluster(Collections.singletonMap(BalanceSettings.ORDER, null));
         return "cancelled"
-                + (wishes.leaving().isEmpty()
+                + (settings.leaving().isEmpty()
                         ? ""
-                        : "; brokers=" + wishes.leaving() + " are still leaving until node:restore");
+                        : "; brokers=" + settings.leaving() + " are still leaving until node:restore");
     }
 
     /** An open console asks every two seconds, so a plan is kept for ten times as long as it took. */
@@ -267,7 +267,7 @@ public final class BalanceCommands implements CommandProvider {
     @JsonNames(PlanTable.BROKERS_JSON)
     public synchronized Rows list(CommandCall call) {
         long beganMs = cluster.time.hiResClockMs();
-        if (shown == null || beganMs >= shownUntilMs || !shown.wishes().equals(cluster.wishes())) {
+        if (shown == null || beganMs >= shownUntilMs || !shown.settings().equals(cluster.settings())) {
             shown = plan(Goal.of(Goal.Kind.BALANCE), Set.of(), Set.of(), 0);
             shownUntilMs = beganMs + Math.max(PLAN_AGE_MS, 10 * (cluster.time.hiResClockMs() - beganMs));
         }
@@ -297,7 +297,7 @@ public final class BalanceCommands implements CommandProvider {
                         step.bytes()));
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("state", progress.order().isEmpty() ? "none" : Words.of(progress.state()));
-        details.put("progress", progress.order().isEmpty() ? "nothing was ordered" : progress.line(cluster.wishes()));
+        details.put("progress", progress.order().isEmpty() ? "nothing was ordered" : progress.line(cluster.settings()));
         details.put(
                 "node", cluster.stored(BalanceTask.HOLDER).map(Integer::valueOf).orElse(-1));
         details.put("moves", moves);

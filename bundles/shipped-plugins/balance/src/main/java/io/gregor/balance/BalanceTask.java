@@ -48,7 +48,7 @@ public final class BalanceTask implements ClusterTask {
 
     /** An order that was cancelled is cleaned up before the next begins. */
     private void step(Lease lease, MarkedBrokers marked) {
-        String order = cluster.wishes().order();
+        String order = cluster.settings().order();
         Progress stored = Progress.read(cluster);
         if (!stored.hasEnded()) {
             new OrderRun(cluster, lease, stored).run();
@@ -57,9 +57,9 @@ public final class BalanceTask implements ClusterTask {
             new OrderRun(cluster, lease, Progress.of(order)).run();
         }
         if (!order.isEmpty()
-                && cluster.wishes().order().equals(Progress.read(cluster).order())) {
-            cluster.set(Cluster.DEFAULTS, Collections.singletonMap(Wishes.ORDER, null));
-            cluster.catchUp(() -> !cluster.wishes().order().equals(order));
+                && cluster.settings().order().equals(Progress.read(cluster).order())) {
+            cluster.set(Cluster.DEFAULTS, Collections.singletonMap(BalanceSettings.ORDER, null));
+            cluster.catchUp(() -> !cluster.settings().order().equals(order));
         }
         marked.cordon();
         marked.unregisterStopped();

@@ -43,7 +43,7 @@ public final class Cluster {
 
     private final ClusterAdmin admin;
     private final ClusterState state;
-    private volatile Wishes wishes = Wishes.of(new AbstractConfig(Wishes.KEYS, Map.of(), false));
+    private volatile BalanceSettings settings = BalanceSettings.of(new AbstractConfig(BalanceSettings.KEYS, Map.of(), false));
 
     @Activate
     public Cluster(
@@ -56,14 +56,14 @@ public final class Cluster {
         this.admin = admin;
         this.state = state;
         this.health = health;
-        node.own(Wishes.PREFIX, Wishes.KEYS, values -> {
-            Wishes next = Wishes.of(values);
-            return () -> wishes = next;
+        node.own(BalanceSettings.PREFIX, BalanceSettings.KEYS, values -> {
+            BalanceSettings next = BalanceSettings.of(values);
+            return () -> settings = next;
         });
     }
 
-    Wishes wishes() {
-        return wishes;
+    BalanceSettings settings() {
+        return settings;
     }
 
     Admin admin() {

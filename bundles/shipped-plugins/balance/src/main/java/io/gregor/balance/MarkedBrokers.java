@@ -34,7 +34,7 @@ final class MarkedBrokers {
             ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
             String key = "cordon-" + id;
             Optional<String> earlier = cluster.stored(key);
-            boolean isLeaving = cluster.wishes().leaving().contains(id);
+            boolean isLeaving = cluster.settings().leaving().contains(id);
             if (isLeaving && !cordoned.contains(id)) {
                 Cluster.store(
                         lease,
@@ -52,7 +52,7 @@ final class MarkedBrokers {
     }
 
     void unregisterStopped() {
-        for (int id : cluster.wishes().leaving()) {
+        for (int id : cluster.settings().leaving()) {
             Optional<ClusterMetadata.Broker> broker = cluster.metadata.brokers().stream()
                     .filter(one -> one.id() == id)
                     .findFirst();
@@ -62,8 +62,8 @@ final class MarkedBrokers {
                             .noneMatch(one -> one.replicas().contains(id))) {
                 broker.ifPresent(registered ->
                         Cluster.get(cluster.admin().unregisterBroker(id).all()));
-                cluster.set(Cluster.DEFAULTS, cluster.wishes().released(Set.of(id)));
-                cluster.catchUp(() -> !cluster.wishes().leaving().contains(id));
+                cluster.set(Cluster.DEFAULTS, cluster.settings().released(Set.of(id)));
+                cluster.catchUp(() -> !cluster.settings().leaving().contains(id));
                 LOGGER.info("broker={} is decommissioned and unregistered", id);
             }
         }
@@ -71,8 +71,8 @@ final class MarkedBrokers {
 
     /** The controller also gives a demoted broker the lead of new partitions, and of those whose other replicas were away. */
     void keepDemoted() {
-        Set<Integer> demoted = cluster.wishes().demoted();
-        if (demoted.isEmpty() || cluster.wishes().isPaused()) {
+        Set<Integer> demoted = cluster.settings().demoted();
+        if (demoted.isEmpty() || cluster.settings().isPaused()) {
             return;
         }
         Mover mover = new Mover(cluster);

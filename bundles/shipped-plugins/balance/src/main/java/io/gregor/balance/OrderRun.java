@@ -55,7 +55,7 @@ final class OrderRun {
         State end;
         String note;
         try {
-            Goal goal = Wishes.goal(progress.order());
+            Goal goal = BalanceSettings.goal(progress.order());
             reach(goal);
             end = isWanted() ? State.DONE : State.CANCELLED;
             note = end == State.DONE ? check(goal) : "";
@@ -65,13 +65,13 @@ final class OrderRun {
         }
         throttles.setRates(progress.ownRates(), null);
         put(progress.moving(List.of(), List.of()).in(end, note));
-        LOGGER.info("{}", progress.line(cluster.wishes()));
+        LOGGER.info("{}", progress.line(cluster.settings()));
     }
 
     private void reach(Goal goal) {
         for (int plans = 0; plans < MAX_PLANS && awaitTurn(List.of()); ) {
-            Wishes wishes = cluster.wishes();
-            Layout layout = survey.take(wishes.leaving(), wishes.demoted(), Survey.TRAFFIC_WINDOW_MS);
+            BalanceSettings settings = cluster.settings();
+            Layout layout = survey.take(settings.leaving(), settings.demoted(), Survey.TRAFFIC_WINDOW_MS);
             observe();
             if (layout.brokers().stream().anyMatch(broker -> broker.disks().isEmpty() && !broker.isLeaving())) {
                 continue; // it has gone down meanwhile
@@ -86,7 +86,7 @@ final class OrderRun {
             while (!moves.isEmpty() && isWanted()) {
                 List<Move> next = moves.subList(
                         Math.max(
-                                0, moves.size() - (int) pace.of(cluster.wishes().moves())),
+                                0, moves.size() - (int) pace.of(cluster.settings().moves())),
                         moves.size());
                 make(next);
                 next.clear();
@@ -97,7 +97,7 @@ final class OrderRun {
     /** Returns a last word, or throws if the order has not got what it was for. */
     private String check(Goal goal) {
         Set<Integer> leaving =
-                goal.kind() == Goal.Kind.DECOMMISSION ? cluster.wishes().leaving() : Set.of();
+                goal.kind() == Goal.Kind.DECOMMISSION ? cluster.settings().leaving() : Set.of();
         long wrong = cluster.topics()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(one -> !Collections.disjoint(one.replicas(), leaving)
@@ -129,13 +129,13 @@ final class OrderRun {
             throttles.set(step, true);
             mover.begin(step);
         }
-        rest(pace.restMs(isThrottled ? 0 : Move.bytes(moves), cluster.wishes().bytesPerSecond()));
+        rest(pace.restMs(isThrottled ? 0 : Move.bytes(moves), cluster.settings().bytesPerSecond()));
         finishSteps(beganMs);
     }
 
     /** A throttle lets the bytes of some seconds pass at once, and each change of it costs every broker more than a small move. */
     private boolean needsThrottle(long bytes) {
-        return bytes > cluster.wishes().bytesPerSecond() || (bytes > 0 && throttles.hasOtherRates(progress.ownRates()));
+        return bytes > cluster.settings().bytesPerSecond() || (bytes > 0 && throttles.hasOtherRates(progress.ownRates()));
     }
 
     private void rest(long timeMs) {
@@ -180,7 +180,7 @@ final class OrderRun {
 
     /** A copy must outrun its producers. Each change of the rate is in every node's journal, so small ones are left out. */
     private void adjustRate() {
-        long next = pace.of(cluster.wishes().bytesPerSecond())
+        long next = pace.of(cluster.settings().bytesPerSecond())
                 + 2 * progress.steps().stream().mapToLong(Step::bytesPerSecond).sum();
         boolean isUsed = progress.steps().stream().anyMatch(step -> step.bytes() > 0);
         if (isUsed && !progress.ownRates().isEmpty() && Math.abs(next - rate) > rate / 4) {
@@ -202,11 +202,11 @@ final class OrderRun {
         if (nowMs() - observedMs >= Pace.INTERVAL_MS) {
             observe();
         }
-        Wishes wishes = cluster.wishes();
+        BalanceSettings settings = cluster.settings();
         List<Integer> down = cluster.brokers(false).stream()
-                .filter(id -> !wishes.leaving().contains(id))
+                .filter(id -> !settings.leaving().contains(id))
                 .toList();
-        if (wishes.isPaused()) {
+        if (settings.isPaused()) {
             return Optional.of("paused until balance:resume");
         }
         if (!down.isEmpty()) {
@@ -232,7 +232,7 @@ final class OrderRun {
         if (!lease.isHeld()) {
             throw new ProducerFencedException("another broker has the task");
         }
-        return cluster.wishes().order().equals(progress.order());
+        return cluster.settings().order().equals(progress.order());
     }
 
     private void store(Progress next) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Shows a plan: each broker before and after, and what it costs. Immutable. */
-record PlanTable(Layout layout, List<Move> moves, Wishes wishes) {
+record PlanTable(Layout layout, List<Move> moves, BalanceSettings settings) {
     private static final long MOVE_MS = 200;
 
     /** The JSON names of {@link #brokers}. */
@@ -66,7 +66,7 @@ record PlanTable(Layout layout, List<Move> moves, Wishes wishes) {
                 .flatMap(move -> move.receivers().stream())
                 .distinct()
                 .count();
-        double bytesPerMs = wishes.bytesPerSecond() / 1000.0 * Math.max(1, Math.min(receivers, wishes.moves()));
+        double bytesPerMs = settings.bytesPerSecond() / 1000.0 * Math.max(1, Math.min(receivers, settings.moves()));
         return (long) (Move.bytes(moves) / bytesPerMs) + moves.size() * MOVE_MS;
     }
 

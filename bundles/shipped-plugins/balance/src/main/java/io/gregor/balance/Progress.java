@@ -121,12 +121,12 @@ record Progress(
     }
 
     /** The time left follows from the speed so far. Until a twentieth is copied, the allowed rate says more. */
-    String line(Wishes wishes) {
+    String line(BalanceSettings settings) {
         String line = order.split(" ", 2)[0] + " " + Words.of(state) + ": moves=" + done.moves + "/"
                 + (done.moves + left.moves) + " bytes=" + size(done.bytes) + "/" + size(done.bytes + left.bytes);
         if (state == State.MOVING) {
             double measuredMs = done.moves == 0 ? 0 : movingMs * work(left) / work(done);
-            double allowedMs = 20 * done.bytes < left.bytes ? 1000.0 * left.bytes / wishes.bytesPerSecond() : 0;
+            double allowedMs = 20 * done.bytes < left.bytes ? 1000.0 * left.bytes / settings.bytesPerSecond() : 0;
             line += " left=" + time((long) Math.max(measuredMs, allowedMs));
         }
         return note.isEmpty() ? line : line + "; " + note;

@@ -79,7 +79,7 @@ record Survey(Cluster cluster) {
         List<Layout.Disk> disks = new ArrayList<>();
         new TreeMap<>(directories).forEach((path, one) -> {
             long reserveBytes =
-                    one.totalBytes().orElse(0) / 100 * cluster.wishes().reservePercent();
+                    one.totalBytes().orElse(0) / 100 * cluster.settings().reservePercent();
             long roomBytes = Math.max(0, Math.min(AMPLE_BYTES, one.usableBytes().orElse(AMPLE_BYTES) - reserveBytes));
             disks.add(new Layout.Disk(
                     path,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param order as {@link #order(Goal)} writes it; empty if there is none
  */
-record Wishes(
+record BalanceSettings(
         String order,
         boolean isPaused,
         Set<Integer> leaving,
@@ -69,9 +69,9 @@ record Wishes(
             .define(LEAVING, ConfigDef.Type.LIST, "", Importance.LOW, "Set by node:decommission.")
             .define(DEMOTED, ConfigDef.Type.LIST, "", Importance.LOW, "Set by node:demote.");
 
-    static Wishes of(AbstractConfig values) {
+    static BalanceSettings of(AbstractConfig values) {
         try {
-            Wishes wishes = new Wishes(
+            BalanceSettings settings = new BalanceSettings(
                     values.getString(ORDER),
                     values.getBoolean(PAUSED),
                     ids(values.getList(LEAVING)),
@@ -79,8 +79,8 @@ record Wishes(
                     values.getInt(MOVES),
                     values.getLong(RATE),
                     values.getInt(RESERVE));
-            var unused = wishes.order.isEmpty() ? null : goal(wishes.order);
-            return wishes;
+            var unused = settings.order.isEmpty() ? null : goal(settings.order);
+            return settings;
         } catch (IllegalArgumentException wrong) {
             throw new ConfigException(wrong.getMessage());
         }
