@@ -6,6 +6,8 @@ import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.ClusterUpdates;
+import io.gregor.services.internal.OwnNode;
+import io.gregor.shared.liveness.Ports;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -36,7 +39,22 @@ public final class HealthReports implements PeerOperation {
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable DispatchView dispatch;
 
-    static CompletionStage<Map<Integer, ClusterHealth.Report>> ask(@Nullable Peers peers) {
+    static ClusterHealth service(Supplier<@Nullable Peers> peers, OwnNode node) {
+        return new ClusterHealth() {
+            @Override
+            public CompletionStage<Map<Integer, Report>> reports() {
+                return ask(peers.get());
+            }
+
+            @Override
+            public CompletionStage<Probe> probe(int brokerId) {
+                return Ports.ofBroker(node.image().cluster().broker(brokerId))
+                        .thenApply(ports -> Probe.valueOf(ports.name()));
+            }
+        };
+    }
+
+    private static CompletionStage<Map<Integer, ClusterHealth.Report>> ask(@Nullable Peers peers) {
         if (peers == null) {
             return CompletableFuture.completedFuture(Map.of());
         }

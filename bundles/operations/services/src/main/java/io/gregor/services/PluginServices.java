@@ -71,7 +71,7 @@ public final class PluginServices implements OwnNode {
     void start() {
         client.takeOver();
         lasting.offer(ClusterMetadata.class, new ImageMetadata(this), Map.of());
-        lasting.offer(ClusterHealth.class, () -> HealthReports.ask(peers), Map.of());
+        lasting.offer(ClusterHealth.class, HealthReports.service(() -> peers, this), Map.of());
         lasting.offer(Clients.class, rules, Map.of());
         lasting.offer(ClusterAdmin.class, client.admin(), Map.of());
         lasting.offer(ClusterState.class, client.states(), Map.of());

@@ -1,6 +1,7 @@
 package io.gregor.api.cluster;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -13,6 +14,27 @@ public interface ClusterHealth {
      * @return the reports by node id; never fails. It lacks Kafka's nodes, and those that do not answer within 3 seconds
      */
     CompletionStage<Map<Integer, Report>> reports();
+
+    /**
+     * Connects to a broker's registered addresses, and sends nothing. That tells a fenced broker that has stopped from one
+     * that is frozen or still starting. Does not block.
+     *
+     * @param brokerId its {@code node.id}
+     * @return completes within 250 ms after the names are resolved; never fails
+     */
+    default CompletionStage<Probe> probe(int brokerId) {
+        return CompletableFuture.completedFuture(Probe.SILENT);
+    }
+
+    /** What a broker's ports do with a new connection. */
+    enum Probe {
+        /** None answers: the host is down or cut off, or the broker is not registered. */
+        SILENT,
+        /** The host refuses it, so the process has ended. */
+        REFUSE,
+        /** One accepts it, so the process exists. */
+        ACCEPT
+    }
 
     /**
      * The state of a node. Its counts begin at 0 again after a restart, and may after an update.

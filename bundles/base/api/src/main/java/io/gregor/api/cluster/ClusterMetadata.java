@@ -11,7 +11,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * The brokers, topics and replicas as this node knows them now. It is empty or behind while the node starts, and checks
- * no rights. Sizes, directories and offsets come from {@link ClusterAdmin}. Shared: any thread; nothing blocks, and all
+ * no rights. Sizes, paths and offsets come from {@link ClusterAdmin}. Shared: any thread; nothing blocks, and all
  * results are immutable.
  */
 @ProviderType
@@ -30,6 +30,27 @@ public interface ClusterMetadata {
      * @return fenced ones too, in the order of their ids
      */
     List<Broker> brokers();
+
+    /**
+     * The log directories of a broker as the controller knows them, also while the broker is down.
+     *
+     * @param brokerId its {@code node.id}
+     * @return without those that have failed; empty if it is not registered, or below metadata.version 3.7-IV2
+     */
+    default List<Directory> directories(int brokerId) {
+        return List.of();
+    }
+
+    /**
+     * Reads dynamic broker settings, all as of one moment.
+     *
+     * @param broker a {@code node.id}, or empty for the cluster's defaults, as in the name of a {@code ConfigResource}
+     * @param keys the keys to read
+     * @return the stored texts of those that are set there; no other level and no default fills in for them
+     */
+    default Map<String, String> brokerSettings(String broker, Set<String> keys) {
+        return Map.of();
+    }
 
     /**
      * The names of the topics.
@@ -65,6 +86,14 @@ public interface ClusterMetadata {
      * @param isShuttingDown whether it has begun a controlled shutdown
      */
     record Broker(int id, Optional<String> rack, boolean isFenced, boolean isShuttingDown) {}
+
+    /**
+     * A log directory. The controller refuses every assignment that names a broker whose directories are all cordoned.
+     *
+     * @param id its {@code directory.id}, which changes when it is formatted again
+     * @param isCordoned whether it gets no new partitions (KIP-1066)
+     */
+    record Directory(Uuid id, boolean isCordoned) {}
 
     /**
      * A topic.

@@ -8,13 +8,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.PartitionRegistration;
 
 /** Shows plugins the node's metadata image. Shared: any thread. */
@@ -36,6 +39,26 @@ public final class ImageMetadata implements ClusterMetadata {
                 .map(broker -> new Broker(broker.id(), broker.rack(), broker.fenced(), broker.inControlledShutdown()))
                 .sorted(Comparator.comparingInt(Broker::id))
                 .toList();
+    }
+
+    @Override
+    public List<Directory> directories(int brokerId) {
+        BrokerRegistration broker = node.image().cluster().broker(brokerId);
+        if (broker == null) {
+            return List.of();
+        }
+        List<Uuid> cordoned = Objects.requireNonNullElse(broker.cordonedDirectories(), List.of());
+        return broker.directories().stream()
+                .map(id -> new Directory(id, cordoned.contains(id)))
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> brokerSettings(String broker, Set<String> keys) {
+        Map<String, String> values = new HashMap<>(
+                node.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.BROKER, broker)));
+        values.keySet().retainAll(keys);
+        return Map.copyOf(values);
     }
 
     @Override
