@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.server.config.QuotaConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,10 @@ final class EffectiveValues {
     private static final String NO_OWNER = LiveConfig.NO_OWNER + "no part of this node applies it while it runs";
 
     private static final String NO_LISTENER = LiveConfig.NO_OWNER + "there is no listener of this name";
+
+    /** The quotas read these from the metadata, so they are in effect without a part that owns them. */
+    private static final Set<String> THROTTLE_RATES =
+            QuotaConfig.brokerQuotaConfigs().names();
 
     private final ConfigLayers layers;
     private final ReconfigurableParts parts;
@@ -249,7 +254,7 @@ final class EffectiveValues {
         Map<String, String> unapplied = new TreeMap<>();
         Set<String> candidates = applied.differing(wanted());
         candidates.removeIf(key -> {
-            boolean isUnowned = wanted().has(key) && KnownKeys.isKnown(key) && !parts.owns(key);
+            boolean isUnowned = wanted().has(key) && KnownKeys.isKnown(key) && !isUsed(key);
             if (isUnowned) {
                 unapplied.put(key, NO_OWNER);
             }
@@ -259,6 +264,10 @@ final class EffectiveValues {
         unapplied.putAll(parts.applyStored(readable));
         candidates.removeAll(unapplied.keySet());
         markApplied(candidates, unapplied);
+    }
+
+    private boolean isUsed(String key) {
+        return parts.owns(key) || THROTTLE_RATES.contains(key);
     }
 
     /** Adds to the applied values all candidates that are valid together. Loops, because one may depend on another. */
@@ -320,7 +329,7 @@ final class EffectiveValues {
         for (String key : stored.keys()) {
             if (KnownKeys.listener(key).isPresent() && listeners.stream().noneMatch(key::startsWith)) {
                 shown.putIfAbsent(key, NO_LISTENER);
-            } else if (!KnownKeys.isKnown(key) && !parts.owns(key)) {
+            } else if (!KnownKeys.isKnown(key) && !isUsed(key)) {
                 shown.putIfAbsent(key, NO_OWNER);
             }
         }
