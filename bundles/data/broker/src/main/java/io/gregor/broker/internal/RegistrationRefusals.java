@@ -105,8 +105,16 @@ public final class RegistrationRefusals {
         }
     }
 
-    /** Whether another process has registered with this id since, which it can while this broker is fenced. */
+    /**
+     * Whether this broker was unregistered, or another process has registered with its id, which it can while this broker
+     * is fenced. The epoch is the offset of the registration, so only later metadata can show that it is gone.
+     */
     private boolean isDisplaced(BrokerHeartbeatRequestData heartbeat) {
+        if (registered().isEmpty() && heartbeat.currentMetadataOffset() > heartbeat.brokerEpoch()) {
+            once("node.id=" + config.nodeId() + " was unregistered while it ran, so the controller ignores it: stop"
+                    + " this broker, or restart it to register it again");
+            return true;
+        }
         Optional<BrokerRegistration> other = registered().filter(now -> now.epoch() > heartbeat.brokerEpoch());
         other.ifPresent(now -> once("node.id=" + config.nodeId() + " was taken over by another broker" + where(now)
                 + ", so the controller ignores this one: stop the other, then restart this one; " + OTHER_ID));

@@ -86,6 +86,20 @@ class RegistrationRefusalsTest {
     }
 
     @Test
+    void aBrokerWhoseMetadataProvesItsUnregistrationSaysSoOnce() {
+        cluster = ClusterImage.EMPTY;
+        var heartbeat = new BrokerHeartbeatRequest.Builder(new BrokerHeartbeatRequestData()
+                .setBrokerEpoch(Brokers.EPOCH)
+                .setCurrentMetadataOffset(Brokers.EPOCH + 1));
+
+        send(heartbeat, Errors.STALE_BROKER_EPOCH);
+        send(heartbeat, Errors.STALE_BROKER_EPOCH);
+
+        assertThat(lines).singleElement().asString().contains("node.id=1 was unregistered", "restart it");
+        assertThat(passedOn).containsExactly("onTimeout", "onTimeout");
+    }
+
+    @Test
     void theTimeoutNamesWhatIsKnown() {
         assertThat(refusals.timedOut(Optional::empty)).endsWith("controller.quorum.voters=9@c:9093");
         assertThat(refusals.timedOut(() -> Optional.of("the obstacle"))).endsWith("=60000: the obstacle");
