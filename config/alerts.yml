@@ -87,6 +87,17 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The contract of {{ $labels.topic }} lacks a schema, and refuses producers. Check the schema registry."
+      - alert: GregorBalanceStuck
+        expr: max by (job) (plugin_balance_stalled_seconds unless plugin_balance_paused == 1) > 900
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "An order of the balance plugin has made no progress for {{ $value | humanizeDuration }}. Run balance:show."
+      - alert: GregorBalanceFailed
+        expr: max by (job) (plugin_balance_failed) > max by (job) (min_over_time(plugin_balance_failed[1h]))
+        labels: {severity: warning}
+        annotations:
+          summary: An order of the balance plugin has left partitions unmoved. Run balance:show.
       - alert: GregorClientStateGrows
         expr: kafka_server_gregor_node_client_state_fill_ratio >= 0.6
         for: 5m

@@ -7,7 +7,7 @@ const ROWS = 100;
 const TONES = {
   good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'in', 'on', 'Stable'],
   bad: ['broken', 'failed', 'refused', 'fenced', 'unreachable', 'offline', 'under-min-isr', 'expired', 'out'],
-  warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'unknown', 'leaving', 'outdated'],
+  warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'disk-failed', 'unknown', 'leaving', 'outdated'],
   accent: ['trial', 'reassigning'],
 };
 

@@ -20,6 +20,7 @@ class ShippedPluginsJsonIT {
             "contract:set", " json --rule 'value.amount > 1' --dry-run",
             "contract:show", " json",
             "contract:test", " json",
+            "replica:rebuild", " --dry-run",
             "node:demote", " 1 --dry-run",
             "topic:replicas", " json 1 --dry-run",
             "transform:set", " json cards --mask amount --dry-run");
@@ -49,7 +50,10 @@ class ShippedPluginsJsonIT {
     }
 
     private static boolean needsASecondBroker(JsonObject object) {
-        return object.command().equals("node:decommission") || object.path().equals(List.of("moves"));
+        return List.of("node:decommission", "log-dir:empty").contains(object.command())
+                || object.path().equals(List.of("moves"))
+                || (object.path().equals(List.of("obstacles"))
+                        && !object.command().equals("node:demote"));
     }
 
     private static void breakEachRule(GregorProcess node) throws Exception {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.start.WalkThrough;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,10 +30,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The plugin {@code balance} on three combined nodes with two disks each. The last test takes a broker away. */
+/** The plugin {@code balance} on three combined nodes with two disks each. The last tests take a disk and a broker away. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BalanceIT {
     private static final String THROTTLED = "follower.replication.throttled.replicas";
+    private static final String STATE = "__gregor_state_balance";
+    private static final String RATE = "follower.replication.throttled.rate";
     private static final List<String> VALUES = Collections.nCopies(20, "x".repeat(100_000));
 
     private static Cluster cluster;
@@ -78,7 +82,7 @@ class BalanceIT {
         run("balance:pause");
         run("cluster:balance");
         awaitShown("paused until balance:resume");
-        assertThat(operator().refusal("node:restore 1")).contains("order=balance is in progress");
+        assertThat(operator().refusal("cluster:balance")).contains("order=balance is in progress");
         assertThat(all).allMatch(partition -> cluster.topics().state(partition).leader() == 1);
 
         run("balance:resume");
@@ -111,12 +115,14 @@ class BalanceIT {
         TopicPartition partition = filled("cancelled", 2);
         cluster.topics().set("cancelled", THROTTLED + "=0:7");
         beginSlowly(partition, 3);
+        assertThat(run("config:set " + RATE + "=2000 --cluster")).contains("applied");
 
         run("balance:cancel");
 
         awaitShown("cancelled:");
         cluster.topics().awaitReplicas(partition, List.of(2));
-        awaitThrottles("cancelled " + THROTTLED + "=0:7");
+        awaitThrottles(" " + RATE + "=2000", "cancelled " + THROTTLED + "=0:7");
+        run("config:unset " + RATE + " --cluster");
         run("config:unset balance.max.bytes.per.second --cluster");
     }
 
@@ -141,7 +147,7 @@ class BalanceIT {
 
         cluster.kill(holder);
         cluster.awaitFenced(holder);
-        awaitShown("brokers=[" + holder + "] are down");
+        soon().untilAsserted(() -> assertThat(run("balance:show -o json")).doesNotContain("\"node\":" + holder));
         cluster.restart(holder);
         run("config:unset balance.max.bytes.per.second --cluster");
 
@@ -168,27 +174,86 @@ class BalanceIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
-    void aBrokerIsEmptiedAndUnregisteredAndItsIdCanReturn() {
-        TopicPartition partition = filled("leaving", 3);
-        assertThat(operator().refusal("node:decommission 3")).contains("needs replicas=3");
-        run("topic:replicas __gregor_state_balance 2");
-        awaitDone();
+    void aDemotionTakesAPartitionThatMovesAndItsMoveGoesOn() {
+        TopicPartition partition = filled("moving", 2, 1);
+        beginSlowly(partition, 3);
 
+        assertThat(run("node:demote 2")).contains("demote done");
+
+        cluster.topics().awaitState(partition, state -> state.leader() == 1);
+        run("config:unset balance.max.bytes.per.second --cluster");
+        awaitDone();
+        cluster.topics().awaitIsr(partition, 1, 2, 3);
+        assertThat(cluster.topics().state(partition).leader()).isNotEqualTo(2);
+        awaitThrottles();
+        run("node:restore 2");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void eachStepOfTheManualPrintsWhatThePageShows(@TempDir Path home) throws Exception {
+        assertThat(operator().refusal("node:decommission 3")).contains("topics=" + STATE, "needs replicas=3");
+        Map<Integer, List<Integer>> replicas = IntStream.range(0, 6)
+                .boxed()
+                .collect(Collectors.toMap(index -> index, index -> List.of(1 + index % 2, 2 - index % 2)));
+        Waits.get(cluster.admin()
+                .createTopics(List.of(new NewTopic("orders", replicas)))
+                .all());
+        String page = Files.readString(Path.of("../docs/plugins/balance.md"));
+
+        WalkThrough.atNode(home, cluster.spec(1).home())
+                .follow(page.replace("/data/2", cluster.spec(1).logDirs().get(1).toString()), 7);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aBrokerThatLosesADiskAndThenDiesIsReplacedAndStaysOut() throws IOException {
+        run("topic:replicas " + STATE + " 2");
+        awaitDone();
+        TopicPartition onFailedDisk = putOnDisk(filled("rebuilt", 3, 1), 1);
+        TopicPartition endangered = putOnDisk(filled("endangered", 3, 2), 0);
+        putOnDisk(filled("scratch", 3), 0);
+        Path disk = cluster.spec(3).logDirs().get(1);
+        Path away = Files.move(disk, disk.resolveSibling("away"));
+        cluster.topics().awaitIsr(onFailedDisk, 1);
+
+        run("replica:rebuild");
+        awaitDone();
+        cluster.topics().awaitIsr(onFailedDisk, 1, 2);
+
+        cluster.kill(3);
+        cluster.awaitFenced(3);
         run("node:decommission 3");
+        awaitShown("topics=scratch: offline");
+        cluster.topics().awaitIsr(endangered, 1, 2);
+        Waits.get(cluster.admin().deleteTopics(List.of("scratch")).all());
         awaitDone();
         assertThat(run("balance:wait")).contains("brokers=[3] are empty");
-        cluster.stop(3);
-
         soon().until(() -> Waits.get(cluster.admin()
                                 .describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                                 .nodes())
                         .size()
                 == 2);
-        assertThat(cluster.clients().read(partition)).isEqualTo(VALUES);
+        assertThat(cluster.clients().read(onFailedDisk)).isEqualTo(VALUES);
+        assertThat(cluster.clients().read(endangered)).isEqualTo(VALUES);
+
+        Files.move(away, disk);
         cluster.restart(3);
+        soon().untilAsserted(() ->
+                assertThat(cluster.shell(3, "log-dir:list").output()).contains("cordoned"));
+        run("node:restore 3");
         soon().untilAsserted(
                         () -> assertThat(run("balance:list broker=3 -o json")).contains("\"state\":\"up\""));
+    }
+
+    /** Moves the replica of broker 3. */
+    private static TopicPartition putOnDisk(TopicPartition partition, int index) {
+        Path disk = cluster.spec(3).logDirs().get(index);
+        Waits.get(cluster.admin()
+                .alterReplicaLogDirs(Map.of(new TopicPartitionReplica(partition.topic(), 0, 3), disk.toString()))
+                .all());
+        soon().until(() -> Files.exists(disk.resolve(partition.toString())));
+        return partition;
     }
 
     private static TopicPartition filled(String topic, Integer... replicas) {

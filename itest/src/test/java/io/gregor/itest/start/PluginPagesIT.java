@@ -3,10 +3,8 @@ package io.gregor.itest.start;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.shipped.Operator;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,11 +16,8 @@ class PluginPagesIT {
     void eachStepPrintsWhatThePageShows(String plugin, @TempDir Path home) throws Exception {
         GregorProcess node = SharedNode.borrow();
         String page = Files.readString(Path.of("../docs/plugins", plugin + ".md"));
-        String path =
-                GregorProcess.DISTRIBUTION.toAbsolutePath().resolve("bin") + File.pathSeparator + System.getenv("PATH");
 
-        new WalkThrough(home, home, Map.of("GREGOR_HOME", node.home().toString(), "PATH", path))
-                .follow(page.replace("127.0.0.1:9092", node.bootstrap()), 5);
+        WalkThrough.atNode(home, node.home()).follow(page.replace("127.0.0.1:9092", node.bootstrap()), 5);
 
         new Operator(node.home()).run("plugin:disable " + plugin + " --cluster --force");
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param directory where the shell begins
  * @param environment further variables
  */
-record WalkThrough(Path home, Path directory, Map<String, String> environment) {
+public record WalkThrough(Path home, Path directory, Map<String, String> environment) {
     private static final Pattern STEP = Pattern.compile("(?ms)^```bash\n(.*?)^```\n(?:\n```text\n(.*?)^```)?");
     private static final String END_OF_STEP = "end of step";
     private static final long LIMIT_MINUTES = 4;
@@ -38,8 +38,15 @@ record WalkThrough(Path home, Path directory, Map<String, String> environment) {
 
     private record Step(String commands, String shown) {}
 
+    /** A user who has the distribution on the path, and operates this node. */
+    public static WalkThrough atNode(Path home, Path nodeHome) {
+        String path =
+                GregorProcess.DISTRIBUTION.toAbsolutePath().resolve("bin") + File.pathSeparator + System.getenv("PATH");
+        return new WalkThrough(home, home, Map.of("GREGOR_HOME", nodeHome.toString(), "PATH", path));
+    }
+
     /** @param leastShown how many steps must have a {@code text} block, so that a changed page cannot pass unchecked */
-    void follow(String page, int leastShown) throws IOException, InterruptedException {
+    public void follow(String page, int leastShown) throws IOException, InterruptedException {
         assumeTrue(isInstalled("kcat"), "the page needs kcat, which .ci/run installs");
         List<Step> steps = STEP.matcher(page)
                 .results()

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The plugin's settings, which also hold what the commands have ordered. Immutable.
  *
- * @param order as {@link #order(Goal)} writes it; empty if there is none
+ * @param order as {@link OrderText} writes it; empty if there is none
  */
 record BalanceSettings(
         String order,
@@ -37,6 +36,7 @@ record BalanceSettings(
     static final String PAUSED = PREFIX + "paused";
     static final String LEAVING = PREFIX + "leaving";
     static final String DEMOTED = PREFIX + "demoted";
+    static final String OWN_RATE = PREFIX + "own.rate";
 
     private static final String MOVES = PREFIX + "max.moves";
     private static final String RATE = PREFIX + "max.bytes.per.second";
@@ -65,6 +65,7 @@ record BalanceSettings(
                     Importance.MEDIUM,
                     "The share of each disk that moves leave free.")
             .define(ORDER, ConfigDef.Type.STRING, "", Importance.LOW, "The work in progress; the commands set it.")
+            .define(OWN_RATE, ConfigDef.Type.LONG, 0L, Importance.LOW, "The throttle rate that the plugin has set.")
             .define(PAUSED, ConfigDef.Type.BOOLEAN, false, Importance.LOW, "Set by balance:pause.")
             .define(LEAVING, ConfigDef.Type.LIST, "", Importance.LOW, "Set by node:decommission.")
             .define(DEMOTED, ConfigDef.Type.LIST, "", Importance.LOW, "Set by node:demote.");
@@ -79,7 +80,7 @@ record BalanceSettings(
                     values.getInt(MOVES),
                     values.getLong(RATE),
                     values.getInt(RESERVE));
-            var unused = settings.order.isEmpty() ? null : goal(settings.order);
+            var unused = settings.order.isEmpty() ? null : OrderText.goal(settings.order);
             return settings;
         } catch (IllegalArgumentException wrong) {
             throw new ConfigException(wrong.getMessage());
@@ -97,25 +98,21 @@ record BalanceSettings(
         return Collections.unmodifiableSet(ids);
     }
 
-    /** Its last word tells it from an earlier order with the same goal. */
-    static String order(Goal goal) {
-        return Words.of(goal.kind()) + (goal.factor() > 0 ? " " + goal.topicId() + " " + goal.factor() : "") + " "
-                + Uuid.randomUuid();
+    boolean isOrdered(Goal.Kind kind) {
+        return OrderText.kind(order).equals(Words.of(kind));
     }
 
-    static Goal goal(String order) {
-        if (!order.matches("(balance|decommission|demote|replicas \\S+ [1-9]\\d{0,3}) \\S+")) {
-            throw new IllegalArgumentException(
-                    ORDER + "=" + order + " is no order; leave this key to commands such as cluster:balance");
-        }
-        String[] words = order.split(" ", -1);
-        Goal.Kind kind = Words.parse(Goal.Kind.class, ORDER, words[0]);
-        return words.length == 2
-                ? Goal.of(kind)
-                : new Goal(kind, Uuid.fromString(words[1]), Integer.parseInt(words[2]));
+    BalanceSettings withLeaving(Set<Integer> more) {
+        return new BalanceSettings(
+                order, isPaused, union(leaving, more), demoted, moves, bytesPerSecond, reservePercent);
     }
 
-    static Set<Integer> with(Set<Integer> ids, Collection<Integer> more) {
+    BalanceSettings withDemoted(Set<Integer> more) {
+        return new BalanceSettings(
+                order, isPaused, leaving, union(demoted, more), moves, bytesPerSecond, reservePercent);
+    }
+
+    private static Set<Integer> union(Set<Integer> ids, Set<Integer> more) {
         return Stream.concat(ids.stream(), more.stream()).collect(Collectors.toSet());
     }
 

@@ -6,20 +6,19 @@ import io.gregor.api.cluster.ClusterHealth;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.cluster.ClusterTask;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.utils.Time;
@@ -28,22 +27,23 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** What the task and the commands share: the node's services, and the settings in effect. Shared: any thread. */
+/** What the task and the commands share: the node's services, the clock, and the settings in effect. Shared: any thread. */
 @Component(service = Cluster.class, immediate = true)
 public final class Cluster {
     static final String NAME = "balance";
-    static final ConfigResource DEFAULTS = new ConfigResource(ConfigResource.Type.BROKER, "");
+    static final String STATE_TOPIC = "__gregor_state_" + NAME;
 
     private static final long POLL_MS = 20;
     private static final long METADATA_LAG_MS = 10_000;
 
     final ClusterMetadata metadata;
     final ClusterHealth health;
-    final Time time = Time.SYSTEM;
+    final ClusterAdmin admin;
+    final Time time;
 
-    private final ClusterAdmin admin;
     private final ClusterState state;
-    private volatile BalanceSettings settings = BalanceSettings.of(new AbstractConfig(BalanceSettings.KEYS, Map.of(), false));
+    private volatile BalanceSettings settings =
+            BalanceSettings.of(new AbstractConfig(BalanceSettings.KEYS, Map.of(), false));
 
     @Activate
     public Cluster(
@@ -52,10 +52,21 @@ public final class Cluster {
             @Reference ClusterAdmin admin,
             @Reference ClusterState state,
             @Reference ClusterHealth health) {
+        this(node, metadata, admin, state, health, Time.SYSTEM);
+    }
+
+    Cluster(
+            NodeSettings node,
+            ClusterMetadata metadata,
+            ClusterAdmin admin,
+            ClusterState state,
+            ClusterHealth health,
+            Time time) {
         this.metadata = metadata;
         this.admin = admin;
         this.state = state;
         this.health = health;
+        this.time = time;
         node.own(BalanceSettings.PREFIX, BalanceSettings.KEYS, values -> {
             BalanceSettings next = BalanceSettings.of(values);
             return () -> settings = next;
@@ -66,12 +77,17 @@ public final class Cluster {
         return settings;
     }
 
-    Admin admin() {
-        return admin.admin();
+    /** The plugin's state. Waits up to 30 seconds for this node's copy. */
+    Map<String, String> stored() {
+        return get(state.read(NAME).toCompletableFuture());
     }
 
-    Optional<String> stored(String key) {
-        return Optional.ofNullable(get(state.read(NAME).toCompletableFuture()).get(key));
+    /** Does not wait, and is empty while this node has no copy. */
+    Map<String, String> storedIfLoaded() {
+        return state.read(NAME)
+                .toCompletableFuture()
+                .exceptionally(unreachable -> Map.of())
+                .getNow(Map.of());
     }
 
     /** Null deletes the key. It fails once another broker has the task. */
@@ -99,32 +115,49 @@ public final class Cluster {
                 .toList();
     }
 
-    List<Integer> brokers(boolean areUp) {
+    List<Integer> registered() {
+        return metadata.brokers().stream().map(ClusterMetadata.Broker::id).toList();
+    }
+
+    List<Integer> running() {
         return metadata.brokers().stream()
-                .filter(broker -> areUp != (broker.isFenced() || broker.isShuttingDown()))
+                .filter(broker -> !broker.isFenced() && !broker.isShuttingDown())
                 .map(ClusterMetadata.Broker::id)
                 .toList();
     }
 
-    Optional<String> setting(ConfigResource resource, String key) {
-        return get(admin().describeConfigs(List.of(resource)).all()).values().stream()
-                .flatMap(config -> Stream.ofNullable(config.get(key)))
-                .map(entry -> Objects.requireNonNullElse(entry.value(), ""))
-                .findFirst();
+    /** The brokers that have any replica, also if they are not registered. */
+    Set<Integer> occupied() {
+        Set<Integer> ids = new HashSet<>();
+        topics().forEach(topic -> topic.partitions().forEach(one -> ids.addAll(one.replicas())));
+        return ids;
     }
 
-    /** Null deletes a key. */
-    void set(ConfigResource resource, Map<String, @Nullable String> values) {
-        List<AlterConfigOp> changes = new ArrayList<>();
-        values.forEach((key, value) -> changes.add(new AlterConfigOp(
-                new ConfigEntry(key, value), value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET)));
-        get(admin().incrementalAlterConfigs(Map.of(resource, changes)).all());
+    /** A topic's {@code min.insync.replicas}. Asks a broker, which knows the defaults. */
+    int minIsr(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        var options = new DescribeConfigsOptions().timeoutMs(AdminCalls.TIMEOUT_MS);
+        return get(admin.admin().describeConfigs(List.of(resource), options).all()).values().stream()
+                .flatMap(config -> Stream.ofNullable(config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)))
+                .mapToInt(entry -> Integer.parseInt(entry.value()))
+                .findFirst()
+                .orElse(1);
+    }
+
+    boolean isCordoned(int brokerId) {
+        List<ClusterMetadata.Directory> directories = metadata.directories(brokerId);
+        return !directories.isEmpty() && directories.stream().allMatch(ClusterMetadata.Directory::isCordoned);
     }
 
     /** Waits until this node has a change that the controller has accepted. Somebody may have undone it, so the wait ends anyway. */
     void catchUp(BooleanSupplier isSeen) {
-        for (long waitedMs = 0; waitedMs < METADATA_LAG_MS && !isSeen.getAsBoolean(); waitedMs += POLL_MS) {
-            pause(POLL_MS);
+        await(METADATA_LAG_MS, POLL_MS, isSeen);
+    }
+
+    /** Returns when the condition holds, or after the limit. */
+    void await(long limitMs, long pollMs, BooleanSupplier condition) {
+        for (long endMs = nowMs() + limitMs; nowMs() < endMs && !condition.getAsBoolean(); ) {
+            pause(pollMs);
         }
     }
 
@@ -133,6 +166,11 @@ public final class Cluster {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptException("the wait was interrupted");
         }
+    }
+
+    /** For durations only. */
+    long nowMs() {
+        return time.hiResClockMs();
     }
 
     /** All results of the node's services have their own time limits. */

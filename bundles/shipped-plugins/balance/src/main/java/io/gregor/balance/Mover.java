@@ -1,142 +1,139 @@
 package io.gregor.balance;
 
 import io.gregor.api.cluster.ClusterMetadata;
-import io.gregor.balance.plan.Layout;
-import io.gregor.balance.plan.Move;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.admin.DescribeReplicaLogDirsResult;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.TopicPartitionReplica;
+import org.apache.kafka.common.errors.ApiException;
 
-/** Begins, watches and ends single moves. Kafka's controller removes an old replica only when the new ones are in sync. Immutable. */
-record Mover(Cluster cluster) {
-    Progress.Step step(Move move, boolean isThrottled) {
-        Layout.Partition one = move.partition();
-        return new Progress.Step(
-                one.name().topic(),
-                one.topicId().toString(),
-                one.name().partition(),
-                one.replicas(),
-                move.to(),
-                move.disk(),
-                move.bytes(),
-                one.bytesPerSecond(),
-                isThrottled ? new Throttles(cluster).missing(move) : List.of());
-    }
-
-    private Optional<ClusterMetadata.Partition> now(Progress.Step step) {
+/**
+ * Begins, watches and ends single moves. Kafka's controller removes an old replica only when the new ones are in sync. A
+ * demotion may reorder the replicas of a move, so their order does not identify it. Immutable.
+ */
+record Mover(Cluster cluster, AdminCalls calls) {
+    Optional<ClusterMetadata.Partition> now(Progress.Step step) {
         return cluster.topic(step.topic(), step.topicId())
                 .flatMap(topic ->
                         topic.partitions().stream().skip(step.partition()).findFirst());
     }
 
-    /** False once somebody else has moved or deleted the partition. */
-    boolean isAsPlanned(Progress.Step step) {
+    /** Whether the partition rests on these brokers. */
+    static boolean isAt(ClusterMetadata.Partition one, List<Integer> replicas) {
+        return !Cluster.isReassigning(one) && isHeadingFor(one, replicas);
+    }
+
+    private static boolean isHeadingFor(ClusterMetadata.Partition one, List<Integer> replicas) {
+        return Set.copyOf(Cluster.target(one)).equals(Set.copyOf(replicas));
+    }
+
+    /** Does nothing if somebody else has moved or deleted the partition. Throws if the move is refused. */
+    void begin(Progress.Step step) {
+        if (now(step).filter(one -> isAt(one, step.from())).isEmpty()) {
+            return;
+        }
+        if (step.changesDisk()) {
+            calls.moveToDisk(step.name(), step.to().get(0), step.disk());
+        } else if (!step.to().equals(step.from())) {
+            ApiException refusal = reassign(step, step.to()).orElse(null);
+            if (refusal != null) {
+                throw refusal;
+            }
+        }
+    }
+
+    /** False also if somebody has given the partition another target. A silent broker is taken to go on with its disks. */
+    boolean isUnderWay(Progress.Step step, LogDirs dirs) {
         return now(step)
-                .filter(one -> !Cluster.isReassigning(one)
-                        && Set.copyOf(one.replicas()).equals(Set.copyOf(step.from())))
+                .filter(one -> step.changesDisk()
+                        ? dirs.of(step.to().get(0)).isEmpty() || isOnDisk(step, dirs, true)
+                        : Cluster.isReassigning(one) && isHeadingFor(one, step.to()))
                 .isPresent();
     }
 
-    /** A move must not trade a replica that is in sync for one that lags. */
-    boolean isInSync(Progress.Step step) {
-        List<Integer> staying = step.to().stream().filter(step.from()::contains).toList();
-        return now(step)
-                .map(one -> one.leader() >= 0 && one.isr().containsAll(staying))
-                .orElse(true);
-    }
-
-    void begin(Progress.Step step) {
-        if (!isAsPlanned(step)) {
-            return;
-        }
-        if (step.changesDisk()) {
-            toDisk(step, step.disk());
-        } else if (!step.to().equals(step.from())) {
-            reassign(step, Optional.of(new NewPartitionReassignment(step.to())));
-            cluster.catchUp(
-                    () -> now(step).map(Cluster::target).orElse(step.to()).equals(step.to()));
-        }
-    }
-
-    /** False also if somebody has given the partition another target. */
-    boolean isUnderWay(Progress.Step step) {
+    boolean hasArrived(Progress.Step step, LogDirs dirs) {
+        boolean onlyReorders = Set.copyOf(step.from()).equals(Set.copyOf(step.to()));
         return step.changesDisk()
-                ? directories(step)
-                        .filter(found -> step.disk().equals(found.getFutureReplicaLogDir()))
-                        .isPresent()
+                ? isOnDisk(step, dirs, false)
                 : now(step)
-                        .filter(one -> Cluster.isReassigning(one)
-                                && Cluster.target(one).equals(step.to()))
+                        .filter(one -> onlyReorders ? one.replicas().equals(step.to()) : isAt(one, step.to()))
                         .isPresent();
     }
 
-    boolean hasArrived(Progress.Step step) {
-        return step.changesDisk()
-                ? directories(step)
-                        .filter(found -> step.disk().equals(found.getCurrentReplicaLogDir()))
-                        .isPresent()
-                : now(step)
-                        .filter(one ->
-                                !Cluster.isReassigning(one) && one.replicas().equals(step.to()))
-                        .isPresent();
+    private static boolean isOnDisk(Progress.Step step, LogDirs dirs, boolean isFuture) {
+        return dirs.log(step.to().get(0), step.name(), isFuture)
+                .filter(log -> log.path().equals(step.disk()))
+                .isPresent();
     }
 
-    /** The controller leaves the replicas of a cancelled move in the order of its target. */
-    void cancel(Progress.Step step) {
+    /**
+     * Takes a move back, or returns false if that would cost a replica that the partition needs. With unclean elections
+     * enabled, the controller would even drop the last one that is in sync.
+     */
+    boolean cancel(Progress.Step step, LogDirs dirs) {
         if (step.changesDisk()) {
-            directories(step).ifPresent(found -> toDisk(step, found.getCurrentReplicaLogDir()));
-            return;
+            dirs.log(step.to().get(0), step.name(), false).ifPresent(log -> cancelOnDisk(step, log.path()));
+            return true;
         }
-        reassign(step, Optional.empty());
-        cluster.catchUp(() -> !isUnderWay(step));
-        if (isAsPlanned(step)) {
-            reassign(step, Optional.of(new NewPartitionReassignment(step.from())));
+        if (now(step).filter(Mover::needsAddedReplicas).isPresent()
+                || reassign(step, List.of()).isPresent()) {
+            return false;
         }
+        // The controller leaves the replicas in the order of the target. It refuses this repair beside a cordoned
+        // broker.
+        if (now(step)
+                .filter(one -> isAt(one, step.from()) && !one.replicas().equals(step.from()))
+                .isPresent()) {
+            var unused = reassign(step, step.from());
+        }
+        return true;
+    }
+
+    /** A broker refuses to name a cordoned disk as the target, and then simply finishes the copy. */
+    private void cancelOnDisk(Progress.Step step, String path) {
+        try {
+            calls.moveToDisk(step.name(), step.to().get(0), path);
+        } catch (ApiException error) {
+            if (AdminCalls.isTransient(error)) {
+                throw error;
+            }
+        }
+    }
+
+    private static boolean needsAddedReplicas(ClusterMetadata.Partition one) {
+        boolean isWhole = one.replicas().stream()
+                .allMatch(id -> one.isr().contains(id) || one.adding().contains(id));
+        return one.leader() < 0 || (!isWhole && !Collections.disjoint(one.isr(), one.adding()));
     }
 
     void elect(Progress.Step step) {
         BooleanSupplier isSettled = () -> now(step)
-                .map(one -> one.leader() == step.to().get(0)
-                        || !one.isr().contains(step.to().get(0)))
-                .orElse(true);
+                .filter(one -> one.leader() != one.replicas().get(0)
+                        && one.isr().contains(one.replicas().get(0))
+                        && !cluster.settings().demoted().contains(one.replicas().get(0)))
+                .isEmpty();
         if (!step.changesDisk() && !isSettled.getAsBoolean()) {
-            Cluster.get(cluster.admin()
-                    .electLeaders(ElectionType.PREFERRED, Set.of(step.name()))
-                    .partitions());
+            calls.electPreferred(Set.of(step.name()));
             cluster.catchUp(isSettled);
         }
     }
 
-    private void reassign(Progress.Step step, Optional<NewPartitionReassignment> target) {
-        Cluster.get(cluster.admin()
-                .alterPartitionReassignments(Map.of(step.name(), target))
-                .all());
-    }
-
-    private void toDisk(Progress.Step step, String path) {
-        Cluster.get(
-                cluster.admin().alterReplicaLogDirs(Map.of(replica(step), path)).all());
-    }
-
-    private Optional<DescribeReplicaLogDirsResult.ReplicaLogDirInfo> directories(Progress.Step step) {
-        return now(step).isEmpty() || !cluster.brokers(true).containsAll(step.to())
-                ? Optional.empty()
-                : Cluster.get(cluster.admin()
-                                .describeReplicaLogDirs(List.of(replica(step)))
-                                .all())
-                        .values()
-                        .stream()
-                        .findFirst();
-    }
-
-    private static TopicPartitionReplica replica(Progress.Step step) {
-        return new TopicPartitionReplica(
-                step.topic(), step.partition(), step.to().get(0));
+    /** Returns the refusal. A call that has timed out may have worked, so this waits for its effect too. */
+    private Optional<ApiException> reassign(Progress.Step step, List<Integer> target) {
+        ApiException refusal = null;
+        try {
+            refusal = calls.reassign(Map.of(step.name(), target)).get(step.name());
+            return Optional.ofNullable(refusal);
+        } finally {
+            if (refusal == null) {
+                cluster.catchUp(() -> now(step)
+                        .map(one -> target.isEmpty()
+                                ? !Cluster.isReassigning(one)
+                                : Cluster.target(one).equals(target))
+                        .orElse(true));
+            }
+        }
     }
 }

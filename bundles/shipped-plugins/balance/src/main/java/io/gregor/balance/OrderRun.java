@@ -1,253 +1,241 @@
 package io.gregor.balance;
 
-import io.gregor.api.cluster.ClusterTask;
 import io.gregor.balance.Progress.State;
-import io.gregor.balance.Progress.Step;
 import io.gregor.balance.plan.Goal;
-import io.gregor.balance.plan.Layout;
 import io.gregor.balance.plan.Move;
-import io.gregor.balance.plan.Planner;
+import io.gregor.balance.plan.Obstacle;
+import io.gregor.balance.plan.Plan;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.apache.kafka.common.errors.ProducerFencedException;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out one order, a few moves at a time. It begins where the stored progress ends, so after any failure another run
- * goes on. Owned by the task's thread.
+ * Carries out one order in short steps. It begins where the stored progress ends, so another broker can go on with it.
+ * Owned by the task's thread.
+ *
+ * <pre>
+ *  planning ──▶ moving ◀──▶ waiting      for an obstacle that can pass
+ *                 ├──▶ done              a fresh plan is empty
+ *                 ├──▶ failed            only lasting obstacles are left
+ *                 └──▶ cancelled         the order is no longer the stored one
+ * </pre>
  */
 final class OrderRun {
     private static final Logger LOGGER = LoggerFactory.getLogger(OrderRun.class);
-    private static final long POLL_MS = 100;
+    private static final String PAUSED = "paused until balance:resume";
+    private static final long REPORT_MS = 1_000;
 
-    /** Later plans have the disks, and what has changed meanwhile. A busy cluster could yield them without end. */
-    private static final int MAX_PLANS = 4;
+    /** How long a leaving broker may take to restart, if it has a partition's only replica. */
+    private static final long RESTART_MS = 60_000;
 
     private final Cluster cluster;
-    private final ClusterTask.Lease lease;
-    private final Mover mover;
+    private final Cordons cordons;
+    private final Demotions demotions;
     private final Throttles throttles;
     private final Survey survey;
+    private final StoredProgress progress;
+    private final Backlog backlog;
+    private final ActiveMoves moves;
     private final Pace pace = new Pace();
-    private Progress progress;
-    private long observedMs;
-    private long rate;
+    private long observeDueMs = Long.MIN_VALUE;
+    private long beginDueMs = Long.MIN_VALUE;
+    private long reportDueMs = Long.MIN_VALUE;
 
-    OrderRun(Cluster cluster, ClusterTask.Lease lease, Progress progress) {
-        this.cluster = cluster;
-        this.lease = lease;
+    /** Whether the latest moves are urgent. Those use the whole limits, whatever the producers feel. */
+    private boolean isHurrying;
+
+    OrderRun(AdminCalls calls, Cordons cordons, Demotions demotions, StoredProgress progress) {
+        this.cluster = calls.cluster();
+        this.cordons = cordons;
+        this.demotions = demotions;
         this.progress = progress;
-        mover = new Mover(cluster);
-        throttles = new Throttles(cluster);
-        survey = new Survey(cluster);
+        throttles = new Throttles(cluster, calls);
+        survey = new Survey(cluster, AdminCalls.TIMEOUT_MS);
+        backlog = new Backlog(cluster, survey);
+        moves = new ActiveMoves(calls, survey, progress, backlog);
     }
 
-    void run() {
-        put(progress);
-        observe();
-        finishSteps(nowMs());
-        State end;
-        String note;
+    boolean hasEnded() {
+        return progress.get().hasEnded();
+    }
+
+    /** After an error, the next step tries again. */
+    void step() {
         try {
-            Goal goal = BalanceSettings.goal(progress.order());
-            reach(goal);
-            end = isWanted() ? State.DONE : State.CANCELLED;
-            note = end == State.DONE ? check(goal) : "";
-        } catch (IllegalArgumentException impossible) {
-            end = State.FAILED;
-            note = String.valueOf(impossible.getMessage());
-        }
-        throttles.setRates(progress.ownRates(), null);
-        put(progress.moving(List.of(), List.of()).in(end, note));
-        LOGGER.info("{}", progress.line(cluster.settings()));
-    }
-
-    private void reach(Goal goal) {
-        for (int plans = 0; plans < MAX_PLANS && awaitTurn(List.of()); ) {
-            BalanceSettings settings = cluster.settings();
-            Layout layout = survey.take(settings.leaving(), settings.demoted(), Survey.TRAFFIC_WINDOW_MS);
-            observe();
-            if (layout.brokers().stream().anyMatch(broker -> broker.disks().isEmpty() && !broker.isLeaving())) {
-                continue; // it has gone down meanwhile
+            if (progress.get().advancedAtMs() == 0) {
+                throttles.adopt(progress.get().ownRates());
+                resetStall();
             }
-            plans++;
-            List<Move> moves = new ArrayList<>(Planner.plan(layout, goal));
-            Collections.shuffle(moves); // all brokers give and take from the start
-            store(progress.planned(moves));
-            if (moves.isEmpty()) {
+            if (cluster.settings().order().equals(progress.get().order())) {
+                pursue(OrderText.goal(progress.get().order()));
+            } else {
+                moves.cancelAll();
+                end(State.CANCELLED, "", moves.obstacles());
+            }
+        } catch (ApiException error) {
+            backlog.outdate();
+            String cause = "error=" + Errors.forException(error) + ": " + error.getMessage();
+            if (!AdminCalls.isTransient(error) && moves.steps().isEmpty()) {
+                end(State.FAILED, cause, obstacles());
                 return;
             }
-            while (!moves.isEmpty() && isWanted()) {
-                List<Move> next = moves.subList(
-                        Math.max(
-                                0, moves.size() - (int) pace.of(cluster.settings().moves())),
-                        moves.size());
-                make(next);
-                next.clear();
-            }
+            String why = "node=" + cluster.metadata.nodeId() + " tries again after " + cause;
+            progress.set(progress.get().in(State.WAITING, why, Blocked.of(obstacles())));
+            throw error;
         }
     }
 
-    /** Returns a last word, or throws if the order has not got what it was for. */
-    private String check(Goal goal) {
-        Set<Integer> leaving =
-                goal.kind() == Goal.Kind.DECOMMISSION ? cluster.settings().leaving() : Set.of();
-        long wrong = cluster.topics()
-                .flatMap(topic -> topic.partitions().stream()
-                        .filter(one -> !Collections.disjoint(one.replicas(), leaving)
-                                || (topic.id().equals(goal.topicId())
-                                        && one.replicas().size() != goal.factor())))
-                .count();
-        if (wrong > 0 || progress.left().moves() > 0) {
-            throw new IllegalArgumentException(
-                    "partitions=" + Math.max(wrong, progress.left().moves())
-                            + " have not moved, for lack of room or because somebody else moves them; see log-dir:list and reassignment:list, and repeat the command");
-        }
-        return leaving.isEmpty() ? "" : "brokers=" + leaving + " are empty, and are unregistered when you stop them";
-    }
-
-    private void make(List<Move> moves) {
-        if (!awaitTurn(moves.stream().map(move -> mover.step(move, false)).toList())) {
+    private void pursue(Goal goal) {
+        moves.follow();
+        if (goal.kind() == Goal.Kind.DEMOTE) {
+            Plan made = demotions.carryOut(cordons);
+            progress.set(progress.get().madeAtOnce(made.moves().size()));
+            finish("", made.obstacles());
             return;
         }
-        long beganMs = nowMs();
-        boolean isThrottled = needsThrottle(Move.bytes(moves));
-        List<Step> steps = withRoom(moves).stream()
-                .map(move -> mover.step(move, isThrottled))
-                .filter(mover::isAsPlanned)
-                .toList();
-        boolean needsRates = progress.ownRates().isEmpty() && isThrottled;
-        put(progress.moving(steps, needsRates ? throttles.unsetRates() : progress.ownRates()));
-        adjustRate();
-        for (Step step : steps) {
-            throttles.set(step, true);
-            mover.begin(step);
+        observe();
+        if (cluster.settings().isPaused()) {
+            report(PAUSED);
+            return;
         }
-        rest(pace.restMs(isThrottled ? 0 : Move.bytes(moves), cluster.settings().bytesPerSecond()));
-        finishSteps(beganMs);
+        if (progress.get().note().startsWith(PAUSED)) {
+            resetStall();
+        }
+        if (backlog.needsPlan(moves.copying() > 0)) {
+            plan(goal);
+            return; // planning takes seconds, in which the order may have been cancelled or paused
+        }
+        backlog.review();
+        Optional<String> hold = backlog.hasReady() ? hold() : unseenDisks(goal);
+        if (hold.isEmpty() && backlog.hasReady()) {
+            begin();
+        } else if (hold.isEmpty() && moves.steps().isEmpty() && backlog.isExhausted() && !isWaiting()) {
+            finish(lastWord(goal), backlog.obstacles());
+            return;
+        }
+        report(hold.orElse(""));
     }
 
-    /** A throttle lets the bytes of some seconds pass at once, and each change of it costs every broker more than a small move. */
-    private boolean needsThrottle(long bytes) {
-        return bytes > cluster.settings().bytesPerSecond() || (bytes > 0 && throttles.hasOtherRates(progress.ownRates()));
-    }
-
-    private void rest(long timeMs) {
-        for (long endMs = nowMs() + timeMs; nowMs() < endMs && isWanted(); ) {
-            cluster.pause(Math.min(POLL_MS, Math.max(0, endMs - nowMs())));
+    private void plan(Goal goal) {
+        if (goal.kind() == Goal.Kind.EMPTY) {
+            cordons.cordonDisk(goal.brokerId(), goal.disk(), survey);
         }
-    }
-
-    /** A broker picks the disk of a new replica itself, so each of its open disks must have the room. */
-    private List<Move> withRoom(List<Move> moves) {
-        var directories = survey.directories(moves.stream()
-                .flatMap(move -> move.receivers().stream())
-                .distinct()
-                .toList());
-        Map<Integer, Long> comingBytes = new HashMap<>();
-        return moves.stream()
-                .filter(move -> move.receivers().stream()
-                        .allMatch(id -> comingBytes.merge(id, move.partition().sizeBytes(), Long::sum)
-                                < survey.disks(directories.getOrDefault(id, Map.of())).stream()
-                                        .filter(disk -> disk.isOpen()
-                                                && (!move.isOfDisk()
-                                                        || disk.path().equals(move.disk())))
-                                        .mapToLong(Layout.Disk::roomBytes)
-                                        .min()
-                                        .orElse(0)))
-                .toList();
-    }
-
-    private void finishSteps(long beganMs) {
-        List<Step> steps = progress.steps();
-        while (isWanted() && steps.stream().anyMatch(mover::isUnderWay)) {
-            store(progress.in(State.MOVING, obstacle(List.of()).orElse("")));
-            adjustRate();
-            cluster.pause(POLL_MS);
-        }
-        steps.stream().filter(mover::isUnderWay).forEach(mover::cancel);
-        steps.forEach(step -> throttles.set(step, false));
-        List<Step> arrived = steps.stream().filter(mover::hasArrived).toList();
-        arrived.forEach(mover::elect);
-        store(progress.moved(arrived, nowMs() - beganMs));
-    }
-
-    /** A copy must outrun its producers. Each change of the rate is in every node's journal, so small ones are left out. */
-    private void adjustRate() {
-        long next = pace.of(cluster.settings().bytesPerSecond())
-                + 2 * progress.steps().stream().mapToLong(Step::bytesPerSecond).sum();
-        boolean isUsed = progress.steps().stream().anyMatch(step -> step.bytes() > 0);
-        if (isUsed && !progress.ownRates().isEmpty() && Math.abs(next - rate) > rate / 4) {
-            throttles.setRates(progress.ownRates(), next);
-            rate = next;
-        }
-    }
-
-    /** Returns false if the order is cancelled. */
-    private boolean awaitTurn(List<Step> next) {
-        for (Optional<String> why = obstacle(next); why.isPresent() && isWanted(); why = obstacle(next)) {
-            store(progress.in(State.WAITING, why.get()));
-            cluster.pause(POLL_MS);
-        }
-        return isWanted();
-    }
-
-    private Optional<String> obstacle(List<Step> next) {
-        if (nowMs() - observedMs >= Pace.INTERVAL_MS) {
-            observe();
-        }
-        BalanceSettings settings = cluster.settings();
-        List<Integer> down = cluster.brokers(false).stream()
-                .filter(id -> !settings.leaving().contains(id))
-                .toList();
-        if (settings.isPaused()) {
-            return Optional.of("paused until balance:resume");
-        }
-        if (!down.isEmpty()) {
-            return Optional.of("brokers=" + down + " are down; start them, or cancel and decommission them");
-        }
-        if (pace.isUpdating(nowMs())) {
-            return Optional.of("an update runs");
-        }
-        if (pace.isMeasuring()) {
-            return Optional.of("measuring the producers at rest");
-        }
-        return next.stream().filter(mover::isAsPlanned).allMatch(mover::isInSync)
-                ? Optional.empty()
-                : Optional.of("replicas are out of sync; see replica:list --problems");
+        List<Move> planned = backlog.plan(
+                goal, moves.steps().stream().map(Progress.Step::name).collect(Collectors.toSet()));
+        progress.set(progress.get().planned(planned));
+        observeDueMs = Long.MIN_VALUE;
     }
 
     private void observe() {
-        pace.observe(Cluster.get(cluster.health.reports().toCompletableFuture()), nowMs());
-        observedMs = nowMs();
-    }
-
-    private boolean isWanted() {
-        if (!lease.isHeld()) {
-            throw new ProducerFencedException("another broker has the task");
-        }
-        return cluster.settings().order().equals(progress.order());
-    }
-
-    private void store(Progress next) {
-        if (!next.equals(progress)) {
-            put(next);
+        if (cluster.nowMs() >= observeDueMs) {
+            pace.observe(Cluster.get(cluster.health.reports().toCompletableFuture()), cluster.nowMs());
+            observeDueMs = cluster.nowMs() + Pace.INTERVAL_MS;
+            moves.adjustRate(paced(cluster.settings().bytesPerSecond()));
         }
     }
 
-    /** It fails once another broker has the task. */
-    private void put(Progress next) {
-        Cluster.store(lease, Progress.KEY, next.json());
-        progress = next;
+    /** Why no move may begin now. */
+    private Optional<String> hold() {
+        if (backlog.isUrgent()) {
+            return Optional.empty();
+        }
+        if (pace.isUpdating(cluster.nowMs())) {
+            return Optional.of("an update runs; see update:show");
+        }
+        return pace.isMeasuring() ? Optional.of("measuring the producers at rest") : Optional.empty();
     }
 
-    private long nowMs() {
-        return cluster.time.hiResClockMs();
+    /** Only a running broker tells what its disks hold, so an empty plan proves nothing about one that is down. */
+    private Optional<String> unseenDisks(Goal goal) {
+        List<Integer> unseen = new ArrayList<>(cluster.registered());
+        unseen.removeAll(survey.available());
+        unseen.removeIf(id ->
+                goal.kind() == Goal.Kind.REBUILD ? cluster.settings().leaving().contains(id) : id != goal.brokerId());
+        return unseen.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Obstacle.down(unseen).reason());
+    }
+
+    private void begin() {
+        if (cluster.nowMs() < beginDueMs) {
+            return;
+        }
+        BalanceSettings limits = cluster.settings();
+        boolean isUrgent = backlog.isUrgent();
+        List<Move> next = backlog.take(moves.freePlaces(isUrgent ? limits.moves() : pace.of(limits.moves())));
+        if (!next.isEmpty()) {
+            isHurrying = isUrgent;
+            long unthrottledBytes = moves.begin(next, paced(limits.bytesPerSecond()));
+            beginDueMs = cluster.nowMs()
+                    + (isUrgent
+                            ? 1_000 * unthrottledBytes / limits.bytesPerSecond()
+                            : pace.restMs(unthrottledBytes, limits.bytesPerSecond()));
+        }
+    }
+
+    private long paced(long limit) {
+        return isHurrying ? limit : pace.of(limit);
+    }
+
+    private boolean isWaiting() {
+        return backlog.obstacles().values().stream()
+                .anyMatch(one -> one.kind() == Obstacle.Kind.PASSING
+                        || (one.kind() == Obstacle.Kind.LOST && backlog.calmMs() < RESTART_MS));
+    }
+
+    private void report(String hold) {
+        boolean isMoving = moves.copying() > 0 || (hold.isEmpty() && backlog.hasReady());
+        State state = isMoving
+                ? State.MOVING
+                : hold.isEmpty() && moves.steps().isEmpty() && !isWaiting() ? State.PLANNING : State.WAITING;
+        if (state != progress.get().state() || cluster.nowMs() >= reportDueMs) {
+            progress.set(progress.get().in(state, hold, Blocked.of(obstacles())));
+            reportDueMs = cluster.nowMs() + REPORT_MS;
+        }
+    }
+
+    private Map<TopicPartition, Obstacle> obstacles() {
+        Map<TopicPartition, Obstacle> all = new HashMap<>(backlog.obstacles());
+        all.putAll(moves.obstacles());
+        return all;
+    }
+
+    private void resetStall() {
+        progress.set(progress.get().advanced(progress.get().copiedBytes(), 0, cluster.time.milliseconds()));
+    }
+
+    private String lastWord(Goal goal) {
+        List<Integer> leaving = cluster.registered().stream()
+                .filter(cluster.settings().leaving()::contains)
+                .toList();
+        if (goal.kind() == Goal.Kind.DECOMMISSION && !leaving.isEmpty()) {
+            return "brokers=" + leaving + " are empty, and are unregistered when you stop them";
+        }
+        return goal.kind() == Goal.Kind.EMPTY
+                ? "disk=" + goal.disk() + " of broker=" + goal.brokerId() + " is empty, and stays in cordoned.log.dirs"
+                : "";
+    }
+
+    private void finish(String success, Map<TopicPartition, Obstacle> left) {
+        boolean isDone = left.values().stream().allMatch(Obstacle::isWarning);
+        end(isDone ? State.DONE : State.FAILED, isDone ? success : "", left);
+    }
+
+    private void end(State state, String note, Map<TopicPartition, Obstacle> left) {
+        throttles.removeRates();
+        progress.set(progress.get().withRates(List.of()).in(state, note, Blocked.of(left)));
+        if (state == State.FAILED) {
+            LOGGER.warn("{}", progress.get().line(cluster.settings()));
+        } else {
+            LOGGER.info("{}", progress.get().line(cluster.settings()));
+        }
     }
 }

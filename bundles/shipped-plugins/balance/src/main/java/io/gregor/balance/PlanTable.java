@@ -1,16 +1,22 @@
 package io.gregor.balance;
 
 import io.gregor.api.shell.Rows;
+import io.gregor.balance.plan.Goal;
 import io.gregor.balance.plan.Layout;
 import io.gregor.balance.plan.Load;
 import io.gregor.balance.plan.Move;
+import io.gregor.balance.plan.Obstacle;
+import io.gregor.balance.plan.Plan;
+import io.gregor.balance.plan.Planner;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 
 /** Shows a plan: each broker before and after, and what it costs. Immutable. */
-record PlanTable(Layout layout, List<Move> moves, BalanceSettings settings) {
+record PlanTable(Layout layout, List<Move> moves, Map<TopicPartition, Obstacle> obstacles, BalanceSettings settings) {
     private static final long MOVE_MS = 200;
 
     /** The JSON names of {@link #brokers}. */
@@ -18,7 +24,19 @@ record PlanTable(Layout layout, List<Move> moves, BalanceSettings settings) {
             "broker rack state replicas replicasAfter leaders leadersAfter sizeBytes sizeAfterBytes";
 
     /** The JSON names of {@link #details}. */
-    static final String JSON = "brokers{" + BROKERS_JSON + "} moves bytes timeMs message";
+    static final String JSON = "brokers{" + BROKERS_JSON + "} moves bytes timeMs message " + Blocked.JSON;
+
+    /** Its obstacles include those for which a move would wait. */
+    static PlanTable of(Layout layout, Goal goal, BalanceSettings settings) {
+        Plan plan = Planner.plan(layout, goal);
+        Map<TopicPartition, Obstacle> obstacles = new HashMap<>(plan.obstacles());
+        List<Integer> up = layout.upIds();
+        for (Move move : plan.moves()) {
+            Layout.Partition one = move.partition();
+            move.obstacle(one.leader(), one.isr(), up).ifPresent(found -> obstacles.put(one.name(), found));
+        }
+        return new PlanTable(layout, plan.moves(), obstacles, settings);
+    }
 
     Rows brokers() {
         Rows rows = new Rows(
@@ -51,10 +69,13 @@ record PlanTable(Layout layout, List<Move> moves, BalanceSettings settings) {
     }
 
     private static String state(Layout.Broker broker) {
-        if (broker.isLeaving() || broker.disks().isEmpty()) {
+        if (broker.isLeaving() || !broker.isUp()) {
             return broker.isLeaving() ? "leaving" : "down";
         }
-        if (!broker.takesReplicas() || broker.roomBytes() == 0) {
+        if (broker.hasFailedDisk()) {
+            return "disk-failed";
+        }
+        if (!broker.takesReplicas() || Layout.Disk.leastRoomBytes(broker.disks()) == 0) {
             return broker.takesReplicas() ? "full" : "cordoned";
         }
         return broker.isDemoted() ? "demoted" : "up";
@@ -77,6 +98,17 @@ record PlanTable(Layout layout, List<Move> moves, BalanceSettings settings) {
                         + Progress.size(Move.bytes(moves)) + " in time=" + Progress.time(timeMs()) + " or more";
     }
 
+    Map<String, Object> dryRun() {
+        return details("dry run: it would copy " + Progress.size(Move.bytes(moves)) + ", and nothing was changed");
+    }
+
+    /** Once the order has succeeded, only its warnings still hold. */
+    Map<String, Object> afterwards(String message) {
+        Map<TopicPartition, Obstacle> warnings = new HashMap<>(obstacles);
+        warnings.values().removeIf(one -> !one.isWarning());
+        return new PlanTable(layout, moves, warnings, settings).details(message);
+    }
+
     Map<String, Object> details(String message) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("brokers", brokers());
@@ -84,6 +116,7 @@ record PlanTable(Layout layout, List<Move> moves, BalanceSettings settings) {
         details.put("bytes", Move.bytes(moves));
         details.put("timeMs", Duration.ofMillis(timeMs()));
         details.put("message", message);
+        details.put("obstacles", Blocked.rows(Blocked.of(obstacles)));
         return details;
     }
 }

@@ -1,47 +1,77 @@
 package io.gregor.balance;
 
 import io.gregor.balance.plan.Move;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits what the receiving brokers copy. The rates are cluster defaults, which can be removed while a broker is down. Rates
- * and entries that an operator has set stay as they are. Immutable.
+ * Limits what the receiving brokers copy, and leaves the operator's rates and entries as they are. Immutable.
+ *
+ * <p>The rates are cluster defaults, which can be removed while a broker is down. The plugin stores its value under a key
+ * of its own too, in the same change. A rate with any other value is the operator's.
  */
-record Throttles(Cluster cluster) {
-    private static final String REPLICAS = "follower.replication.throttled.replicas";
-    private static final List<String> RATES =
+record Throttles(Cluster cluster, AdminCalls calls) {
+    static final String REPLICAS = "follower.replication.throttled.replicas";
+    static final List<String> RATES =
             List.of("follower.replication.throttled.rate", "replica.alter.log.dirs.io.max.bytes.per.second");
 
-    List<String> unsetRates() {
+    private static final Set<String> KEYS = Set.of(RATES.get(0), RATES.get(1), BalanceSettings.OWN_RATE);
+
+    /** The keys of the rates that the operator has not set. */
+    List<String> ownRates() {
+        return ownRates(cluster.metadata.brokerSettings("", KEYS));
+    }
+
+    private static List<String> ownRates(Map<String, String> stored) {
         return RATES.stream()
-                .filter(key -> cluster.setting(Cluster.DEFAULTS, key).isEmpty())
+                .filter(key -> !stored.containsKey(key) || stored.get(key).equals(stored.get(BalanceSettings.OWN_RATE)))
                 .toList();
     }
 
-    /** Whether an operator has set a rate. */
-    boolean hasOtherRates(List<String> own) {
-        return RATES.stream()
-                .anyMatch(key -> !own.contains(key)
-                        && cluster.setting(Cluster.DEFAULTS, key).isPresent());
+    /** Each change of a rate is in every node's journal, so one of less than a quarter is left out. */
+    void setRates(long bytesPerSecond) {
+        Map<String, String> stored = cluster.metadata.brokerSettings("", KEYS);
+        if (ownRates(stored).stream()
+                .mapToLong(key -> Long.parseLong(stored.getOrDefault(key, "0").strip()))
+                .anyMatch(present -> Math.abs(bytesPerSecond - present) > present / 4)) {
+            write(ownRates(stored), Long.toString(bytesPerSecond));
+        }
     }
 
-    /** Null removes them. The keys come from a topic, which must not name any other setting. */
-    void setRates(List<String> keys, @Nullable Long bytesPerSecond) {
-        Map<String, @Nullable String> values = new HashMap<>();
-        RATES.stream().filter(keys::contains).forEach(key -> values.put(key, Objects.toString(bytesPerSecond, null)));
-        if (!values.isEmpty()) {
-            cluster.set(Cluster.DEFAULTS, values);
+    void removeRates() {
+        Map<String, String> stored = cluster.metadata.brokerSettings("", KEYS);
+        if (stored.containsKey(BalanceSettings.OWN_RATE)) {
+            write(ownRates(stored), null);
         }
+    }
+
+    /** Release 0.2 stores only the keys of its rates. It gives both the same value, which an operator would lower. */
+    void adopt(List<String> keys) {
+        Map<String, String> stored = cluster.metadata.brokerSettings("", KEYS);
+        RATES.stream()
+                .filter(keys::contains)
+                .flatMap(key -> Stream.ofNullable(stored.get(key)))
+                .max(Comparator.comparingLong(rate -> Long.parseLong(rate.strip())))
+                .ifPresent(rate -> write(List.of(), rate));
+    }
+
+    private void write(List<String> keys, @Nullable String rate) {
+        Map<String, @Nullable String> values = new HashMap<>();
+        keys.forEach(key -> values.put(key, rate));
+        values.put(BalanceSettings.OWN_RATE, rate);
+        calls.setDefaults(values);
     }
 
     /** The entries that a move needs, and its topic lacks. */
@@ -57,19 +87,32 @@ record Throttles(Cluster cluster) {
                         .toList();
     }
 
-    void set(Progress.Step step, boolean isThrottled) {
-        entries(step.topic(), step.topicId()).ifPresent(present -> {
-            List<String> next = new ArrayList<>(present);
-            next.removeAll(step.throttled());
-            next.addAll(isThrottled ? step.throttled() : List.of());
-            if (!next.equals(present)) {
-                cluster.set(
-                        new ConfigResource(ConfigResource.Type.TOPIC, step.topic()),
-                        Collections.singletonMap(REPLICAS, next.isEmpty() ? null : String.join(",", next)));
-                cluster.catchUp(
-                        () -> entries(step.topic(), step.topicId()).orElse(next).equals(next));
-            }
-        });
+    void add(Progress.Step step) {
+        if (!step.throttled().isEmpty()) {
+            change(step, AlterConfigOp.OpType.APPEND, present -> present.containsAll(step.throttled()));
+        }
+    }
+
+    /** Also if this node does not show the entries, since a call that has timed out may have added them. */
+    void remove(Progress.Step step) {
+        if (!step.throttled().isEmpty()) {
+            entries(step.topic(), step.topicId())
+                    .ifPresent(before -> change(
+                            step,
+                            step.throttled().containsAll(before)
+                                    ? AlterConfigOp.OpType.DELETE
+                                    : AlterConfigOp.OpType.SUBTRACT,
+                            present -> Collections.disjoint(present, step.throttled())));
+        }
+    }
+
+    private void change(Progress.Step step, AlterConfigOp.OpType how, Predicate<List<String>> isSeen) {
+        String value = how == AlterConfigOp.OpType.DELETE ? null : String.join(",", step.throttled());
+        calls.alter(
+                new ConfigResource(ConfigResource.Type.TOPIC, step.topic()),
+                List.of(new AlterConfigOp(new ConfigEntry(REPLICAS, value), how)));
+        cluster.catchUp(
+                () -> entries(step.topic(), step.topicId()).map(isSeen::test).orElse(true));
     }
 
     private Optional<List<String>> entries(String topic, String topicId) {

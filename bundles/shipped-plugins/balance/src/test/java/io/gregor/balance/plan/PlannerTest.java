@@ -1,7 +1,6 @@
 package io.gregor.balance.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
@@ -145,14 +145,25 @@ class PlannerTest {
         IntStream.range(0, 4).forEach(id -> broker("", id == 3, false, disk(true, 100 * GB)));
         IntStream.range(0, 8).forEach(index -> partition(GB, 0, 0, 1));
         partition(GB, 0, 3, 0);
-        partitions.add(new Layout.Partition(new TopicPartition("pinned", 0), TOPIC, List.of(3), 3, GB, 0, true));
+        partitions.add(new Layout.Partition(
+                new TopicPartition("pinned", 0), TOPIC, List.of(3), List.of(), List.of(3), 3, GB, 0, true));
 
         assertThat(plan(Goal.of(Goal.Kind.DECOMMISSION)))
                 .extracting(Move::receivers)
                 .containsExactly(List.of(2));
 
         partition(GB, 0, 0, 1, 2, 3);
-        assertThatThrownBy(() -> plan(Goal.of(Goal.Kind.DECOMMISSION))).hasMessageContaining("needs replicas=4");
+        assertThat(obstacles(Goal.Kind.DECOMMISSION))
+                .containsExactlyInAnyOrder(Obstacle.tooFewBrokers(4), Obstacle.MOVED_BY_OTHERS);
+    }
+
+    @Test
+    void theDecommissionOfARacksLastBrokerWarns() {
+        List.of("a", "a", "b").forEach(rack -> broker(rack, rack.equals("b"), false, disk(true, 100 * GB)));
+        partition(GB, 0, 0, 2);
+
+        assertThat(plan(Goal.of(Goal.Kind.DECOMMISSION))).hasSize(1);
+        assertThat(obstacles(Goal.Kind.DECOMMISSION)).containsExactly(Obstacle.FEWER_RACKS);
     }
 
     @Test
@@ -172,10 +183,10 @@ class PlannerTest {
         List.of("a", "a", "b", "b").forEach(rack -> broker(rack, false, false, disk(true, 100 * GB)));
         IntStream.range(0, 4).forEach(id -> partition(GB, 0, id));
 
-        apply(plan(new Goal(Goal.Kind.REPLICAS, TOPIC, 3)));
+        apply(plan(Goal.replicas(TOPIC, 3)));
         assertThat(loads().values()).extracting(Load::replicas).containsOnly(3);
 
-        assertThat(plan(new Goal(Goal.Kind.REPLICAS, TOPIC, 2)))
+        assertThat(plan(Goal.replicas(TOPIC, 2)))
                 .hasSize(4)
                 .allMatch(move -> move.bytes() == 0
                         && move.to().size() == 2
@@ -202,9 +213,9 @@ class PlannerTest {
                 "",
                 false,
                 false,
-                new Layout.Disk("/old", true, GB, all),
+                new Layout.Disk("/old", Layout.Disk.State.OPEN, GB, all),
                 disk(false, 100 * GB),
-                new Layout.Disk("/new", true, 100 * GB, Set.of()));
+                new Layout.Disk("/new", Layout.Disk.State.OPEN, 100 * GB, Set.of()));
 
         assertThat(plan(BALANCE)).extracting(Move::disk).containsExactly("/new", "/new");
     }
@@ -223,17 +234,26 @@ class PlannerTest {
     }
 
     private static Layout.Disk disk(boolean isOpen, long roomBytes) {
-        return new Layout.Disk("/data", isOpen, roomBytes, Set.of());
+        return new Layout.Disk(
+                "/data", isOpen ? Layout.Disk.State.OPEN : Layout.Disk.State.CORDONED, roomBytes, Set.of());
     }
 
     private void broker(String rack, boolean isLeaving, boolean isDemoted, Layout.Disk... disks) {
-        brokers.add(new Layout.Broker(brokers.size(), rack, isLeaving, isDemoted, List.of(disks)));
+        brokers.add(new Layout.Broker(
+                brokers.size(),
+                rack,
+                isLeaving,
+                isDemoted,
+                Stream.of(disks).noneMatch(Layout.Disk::isOpen),
+                List.of(disks)));
     }
 
     private void partition(long bytes, long bytesPerSecond, Integer... replicas) {
         partitions.add(new Layout.Partition(
                 new TopicPartition("orders", partitions.size()),
                 TOPIC,
+                List.of(replicas),
+                List.of(),
                 List.of(replicas),
                 replicas[0],
                 bytes,
@@ -242,7 +262,13 @@ class PlannerTest {
     }
 
     private List<Move> plan(Goal goal) {
-        return Planner.plan(new Layout(brokers, partitions), goal);
+        return Planner.plan(new Layout(brokers, partitions), goal).moves();
+    }
+
+    private Collection<Obstacle> obstacles(Goal.Kind kind) {
+        return Planner.plan(new Layout(brokers, partitions), Goal.of(kind))
+                .obstacles()
+                .values();
     }
 
     private void apply(List<Move> moves) {
@@ -253,6 +279,8 @@ class PlannerTest {
                     new Layout.Partition(
                             one.name(),
                             TOPIC,
+                            move.to(),
+                            List.of(),
                             move.to(),
                             move.to().get(0),
                             one.sizeBytes(),
