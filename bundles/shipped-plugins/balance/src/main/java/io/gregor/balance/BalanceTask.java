@@ -77,7 +77,7 @@ public final class BalanceTask implements ClusterTask {
             if (!seen.isOrdered(Goal.Kind.DEMOTE)) {
                 attempt("demotions", 0, () -> demotions.step(cordons));
             }
-            attempt("leaving-brokers", CHORE_MS, leaving::step);
+            attempt("leaving-brokers", Pace.INTERVAL_MS, leaving::step);
             cluster.running().forEach(id -> attempt("cordon-" + id, CHORE_MS, () -> cordons.align(id)));
             attempt("order", run == null && seen.order().isEmpty() ? CHORE_MS : 0, this::stepOrder);
         }

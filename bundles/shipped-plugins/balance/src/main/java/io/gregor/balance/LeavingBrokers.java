@@ -78,7 +78,7 @@ final class LeavingBrokers {
             LOGGER.info("broker={} has new log directories, so its decommission has ended", id);
         } else if (hasReplicas) {
             emptyAgain(id);
-        } else if (broker.isFenced() && hasStopped(id)) {
+        } else if (broker.isFenced() && !isUpdating() && hasStopped(id)) {
             calls.unregister(id);
             LOGGER.info("broker={} is decommissioned and unregistered", id);
         }
@@ -92,6 +92,12 @@ final class LeavingBrokers {
             Cluster.store(lease, EMPTIED + id, null);
             cluster.catchUp(() -> !cluster.settings().order().isEmpty());
         }
+    }
+
+    /** A rolling restart expects the broker back. */
+    private boolean isUpdating() {
+        return Cluster.get(cluster.health.reports().toCompletableFuture()).values().stream()
+                .anyMatch(ClusterHealth.Report::isUpdating);
     }
 
     /** A broker that is frozen or still starting is fenced too, and would run on without a registration. */

@@ -216,6 +216,10 @@ class OrdersTest {
         simulation.run(5 * MINUTE_MS);
         assertThat(broker(3).isRegistered).isTrue();
         broker(3).life = Life.STOPPED;
+        model.isUpdating = true;
+        simulation.run(MINUTE_MS);
+        assertThat(broker(3).isRegistered).isTrue();
+        model.isUpdating = false;
         simulation.await(() -> !broker(3).isRegistered);
         broker(3).start();
         simulation.loseLease();
