@@ -69,7 +69,7 @@ final class LiveUpdate {
 
     private void change(int node) {
         begun.push(node);
-        Answer answer = take(node, plan.order().distribution(), plan.versionBefore(node));
+        Answer answer = take(node, plan.order(), plan.versionBefore(node));
         if (!answer.running().equals(plan.target())) {
             throw new IllegalArgumentException("node " + node + ": it runs version=" + answer.running()
                     + ", but its dry run had " + plan.target());
@@ -84,7 +84,7 @@ final class LiveUpdate {
             try {
                 Answer now = calls.settle(node, calls.ask(node, UpdateCall.STATUS), line -> progress.say(node, line));
                 if (!now.running().equals(plan.versionBefore(node))) {
-                    take(node, "", now.running());
+                    take(node, plan.order().reversed(), now.running());
                 }
             } catch (RuntimeException fault) {
                 faults.add("not taken back: " + CallFaults.reason(fault));
@@ -95,7 +95,7 @@ final class LiveUpdate {
                 : ClusterPlan.incomplete(reason + "; " + String.join("; ", faults));
     }
 
-    private Answer take(int node, String path, String from) {
-        return calls.require(node, plan.order().step(path, from, false, false), progress);
+    private Answer take(int node, UpdateOrder order, String from) {
+        return calls.require(node, order.liveStep(from), progress);
     }
 }

@@ -5,10 +5,10 @@ import io.gregor.cluster.internal.judge.Watch;
 import io.gregor.cluster.internal.update.RestartCall.Action;
 import io.gregor.cluster.internal.update.RestartCall.State;
 import io.gregor.cluster.internal.update.RestartFile.Position;
+import io.gregor.cluster.internal.update.RestartFile.Stage;
 import io.gregor.cluster.internal.update.UpdateOrder.Kind;
 import io.gregor.internal.rollout.ClusterUpdates.End;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,10 +22,11 @@ import java.util.stream.Stream;
  * Carries out a plan by restarts, one node at a time. Owned by the leading thread.
  *
  * <pre>
- *  all others are ready ──▶ release stored ──▶ can be spared ──▶ ended ──▶ in sync ──▶ leads again ──▶ compared
+ *  DUE:    all others are ready ──▶ can be spared ──▶ release stored
+ *  BEGUN:  ended ──▶ in sync ──▶ leads again ──▶ compared
  * </pre>
  *
- * <p>This node is last, is not compared, and goes on from the {@link RestartFile}.
+ * <p>This node is last, is not compared, and goes on from the {@link Stage} in the {@link RestartFile}.
  * Going back takes the same steps with the previous release.
  */
 final class RollingRestart {
@@ -62,13 +63,13 @@ final class RollingRestart {
     }
 
     Result run() {
-        if (!position.process().isEmpty() && plan.order().kind() != Kind.RESTART) {
-            staged.add(position.turns().get(0));
+        if (position.stage().hasBegun() && plan.order().kind() != Kind.RESTART) {
+            staged.add(position.node());
         }
         if (nowMs() - position.writtenMs() > RESUME_LIMIT_MS) {
             return ClusterPlan.incomplete("the leading node was away for more than an hour");
         }
-        while (!position.turns().isEmpty()) {
+        while (!position.stage().isOver()) {
             try {
                 if (!takeTurn()) {
                     return new Result(End.RESTARTING, "");
@@ -101,32 +102,26 @@ final class RollingRestart {
         return new Result(result.end(), text.toString());
     }
 
-    /** The node whose turn it was comes first, since it may be the one that harms. */
     private void turnBack(String reason) {
         progress.checkAbort();
         progress.say("going back: " + reason);
-        List<Integer> back = new ArrayList<>(plan.needed());
-        back.removeAll(position.turns());
-        back.add(0, position.turns().get(0));
-        store(back, "", reason);
+        advance(position.turnedBack(reason));
     }
 
     /** Returns false if this node's process ends. */
     private boolean takeTurn() {
-        if (position.process().isEmpty()
-                && !isMeasured
-                && isCompared(position.turns().get(0))) {
+        if (position.stage() == Stage.DUE && !isMeasured && isCompared(position.node())) {
             measure();
         }
-        int node = position.turns().get(0);
-        if (!position.process().isEmpty() || prepare(node)) {
+        int node = position.node();
+        if (position.stage().hasBegun() || prepare(node)) {
             if (end(node) && node == plan.members().leader()) {
                 return false;
             }
             awaitReturn(node);
             compare(node);
         }
-        store(position.turns().stream().skip(1).toList(), "", position.failure());
+        advance(position.nextTurn());
         return true;
     }
 
@@ -146,7 +141,7 @@ final class RollingRestart {
         List<Integer> turns = plan.members().trialOrder(watch.measure()).stream()
                 .filter(position.turns()::contains)
                 .toList();
-        store(plan.members().leaderLast(turns), "", "");
+        advance(position.due(plan.members().leaderLast(turns)));
         isMeasured = true;
     }
 
@@ -164,10 +159,10 @@ final class RollingRestart {
             staged.add(node);
             calls.require(
                     node,
-                    plan.order().step(isGoingBack() ? "" : plan.order().distribution(), running, false, true),
+                    (isGoingBack() ? plan.order().reversed() : plan.order()).stepAtNextStart(running),
                     progress);
         }
-        store(position.turns(), process, position.failure());
+        advance(position.begun(process));
         return true;
     }
 
@@ -267,7 +262,7 @@ final class RollingRestart {
     }
 
     private boolean isGoingBack() {
-        return !position.failure().isEmpty();
+        return position.stage().isGoingBack();
     }
 
     private void awaitNo(Supplier<String> obstacle) {
@@ -282,13 +277,13 @@ final class RollingRestart {
         if (file.exists()) {
             progress.checkAbort();
             if (nowMs() - position.writtenMs() >= RENEW_MS) {
-                store(position.at(nowMs()));
+                store(position.at(nowMs(), position.baseline()));
             }
         }
     }
 
-    private void store(List<Integer> turns, String process, String failure) {
-        store(new Position(plan, turns, process, failure, nowMs(), isMeasured ? watch.baseline() : null));
+    private void advance(Position next) {
+        store(next.at(nowMs(), isMeasured ? watch.baseline() : null));
     }
 
     private void store(Position next) {

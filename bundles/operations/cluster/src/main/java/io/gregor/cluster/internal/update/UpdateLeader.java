@@ -8,7 +8,6 @@ import io.gregor.internal.rollout.ClusterUpdates.End;
 import io.gregor.internal.rollout.ClusterUpdates.Restarts;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
 import io.gregor.internal.rollout.RolloutTerms;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -55,8 +54,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         if (!plan.byRestart()) {
             return noted(plan, new LiveUpdate(calls, plan, progress, survey.dryRuns).run());
         }
-        List<Integer> turns = plan.members().leaderLast(plan.needed());
-        return roll(new Position(plan, turns, "", "", calls.host().time().milliseconds(), null));
+        return roll(Position.first(plan, calls.host().time().milliseconds()));
     }
 
     /** Goes on with the restarts in the file. */

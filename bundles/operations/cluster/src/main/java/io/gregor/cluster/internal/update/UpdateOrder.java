@@ -27,11 +27,30 @@ record UpdateOrder(Kind kind, String distribution, RolloutTerms terms, Restarts 
         }
     }
 
-    /** The step of a node that runs this version; an empty path means an undo. */
-    UpdateCall.Step step(String path, String from, boolean isDryRun, boolean isByRestart) {
+    /** The order that takes this update back. */
+    UpdateOrder reversed() {
+        return new UpdateOrder(Kind.UNDO, "", terms, restarts);
+    }
+
+    /** Asks a node that runs this version whether it accepts the order. */
+    UpdateCall.Step dryRunStep(String from) {
+        return step(from, /* isDryRun= */ true, restarts != Restarts.REFUSED);
+    }
+
+    /** Has a node that runs this version replace its bundles. */
+    UpdateCall.Step liveStep(String from) {
+        return step(from, /* isDryRun= */ false, /* isByRestart= */ false);
+    }
+
+    /** Has a node that runs this version store the release for its next start. */
+    UpdateCall.Step stepAtNextStart(String from) {
+        return step(from, /* isDryRun= */ false, /* isByRestart= */ true);
+    }
+
+    private UpdateCall.Step step(String from, boolean isDryRun, boolean isByRestart) {
         long watchMs = Math.min(HANDLER_WATCH_MS, terms.durationMs());
-        double errorPercent = Math.max(terms.errorPercent(), path.isEmpty() ? LEAST_ERROR_PERCENT_OF_UNDO : 0);
+        double errorPercent = Math.max(terms.errorPercent(), kind == Kind.UNDO ? LEAST_ERROR_PERCENT_OF_UNDO : 0);
         return new UpdateCall.Step(
-                UUID.randomUUID().toString(), path, from, terms.who(), watchMs, isDryRun, errorPercent, isByRestart);
+                UUID.randomUUID().toString(), distribution, from, terms.who(), watchMs, isDryRun, errorPercent, isByRestart);
     }
 }

@@ -106,7 +106,7 @@ final class UpdateSurvey {
                 progress.say(node, "stays with " + running);
                 return;
             }
-            Answer answer = calls.take(node, order.step(order.distribution(), running, true, mayRestart), line -> {});
+            Answer answer = calls.take(node, order.dryRunStep(running), line -> {});
             dryRuns.put(node, answer);
             UpdateCall.Last dryRun = answer.last();
             if (dryRun.done()) {
