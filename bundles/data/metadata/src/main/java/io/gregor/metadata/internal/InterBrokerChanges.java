@@ -4,7 +4,10 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.InterBrokerKeys;
+import io.gregor.shared.network.TrustedProxies;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +44,11 @@ public record InterBrokerChanges(OutgoingSecurity security, Supplier<ClusterImag
 
     @Override
     public boolean owns(String key) {
-        return KEYS.contains(key) || InterBrokerKeys.contain(key) || isReloadable(key);
+        return KEYS.contains(key)
+                || InterBrokerKeys.contain(key)
+                || isReloadable(key)
+                || key.equals(
+                        security.settings().listener().configPrefix() + GregorConfigs.PROXY_PROTOCOL_ADDRESSES_CONFIG);
     }
 
     @Override
@@ -53,10 +60,7 @@ public record InterBrokerChanges(OutgoingSecurity security, Supplier<ClusterImag
     public PreparedChange prepare(ConfigChange change) {
         OutgoingSettings now = security.settings();
         OutgoingSettings next = OutgoingSettings.toBrokers(change.after());
-        List<Integer> unchecked = change.isReplay() ? List.of() : checkFollowers(change);
-        String report = unchecked.isEmpty()
-                ? ""
-                : "the settings of brokers=" + unchecked + " could not be read: check that they follow";
+        String report = change.isReplay() ? "" : checkIncoming(change);
         boolean isNewProtocol = next.protocol() != now.protocol();
         boolean isNewLogin = !next.listener().equals(now.listener())
                 || !next.mechanism().equals(now.mechanism())
@@ -78,7 +82,39 @@ public record InterBrokerChanges(OutgoingSecurity security, Supplier<ClusterImag
                 report);
     }
 
-    /** Checks that the other brokers could still connect to this one. Returns those that could not be asked. */
+    /** Checks that the other brokers could still connect to this one. Returns what stays in doubt. */
+    private String checkIncoming(ConfigChange change) {
+        List<String> doubts = new ArrayList<>();
+        Optional<String> covered = coveredBroker(change.after());
+        // A value that is in effect already must not block other changes, such as a new certificate.
+        if (covered.isPresent() && !cutsBrokersOff(change.before())) {
+            if (TrustedProxies.isReachedDirectly(change.after())) {
+                throw new ConfigException(covered.get());
+            }
+            covered.filter(doubt -> coveredBroker(change.before()).isEmpty()).ifPresent(doubts::add);
+        }
+        List<Integer> unchecked = checkFollowers(change);
+        if (!unchecked.isEmpty()) {
+            doubts.add("the settings of brokers=" + unchecked + " could not be read: check that they follow");
+        }
+        return String.join("; ", doubts);
+    }
+
+    private boolean cutsBrokersOff(NodeConfig config) {
+        return coveredBroker(config).isPresent() && TrustedProxies.isReachedDirectly(config);
+    }
+
+    private Optional<String> coveredBroker(NodeConfig config) {
+        return TrustedProxies.coveredBroker(
+                config,
+                brokers(false).stream()
+                        .flatMap(broker ->
+                                broker.node(config.interBrokerListener().value()).stream())
+                        .map(Node::host)
+                        .toList());
+    }
+
+    /** Checks the other brokers' listener and login. Returns those that could not be asked. */
     private List<Integer> checkFollowers(ConfigChange change) {
         boolean keepsListeners = FollowerConfig.protocols(change.after())
                 .entrySet()

@@ -2,6 +2,7 @@ package io.gregor.node.internal.config;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.network.TrustedProxies;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -108,6 +109,9 @@ public final class ConfigParser {
             mistakes.check();
             warn(config);
             mistakes.warnings().forEach(warning -> LOGGER.warn("{}", warning));
+            TrustedProxies.coveredBroker(parsed, List.of())
+                    .filter(covered -> TrustedProxies.isReachedDirectly(parsed))
+                    .ifPresent(warning -> LOGGER.warn("{}", warning));
             log(config, isOwnVoter);
         }
         return parsed;
