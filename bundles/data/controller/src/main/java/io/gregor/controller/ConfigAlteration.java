@@ -102,7 +102,7 @@ public final class ConfigAlteration {
         changes.accepted().forEach((resource, change) -> {
             if (isTriedHere && isOwn(resource)) {
                 TriedChange tried = new TriedChange(
-                        request.context().principal().toString(),
+                        request.context(),
                         mayAlter,
                         resource.isDefault() ? Scope.CLUSTER : Scope.NODE,
                         stored -> api.values(change, stored),

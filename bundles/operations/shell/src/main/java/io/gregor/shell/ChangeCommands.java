@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterView;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
@@ -11,6 +12,8 @@ import io.gregor.shell.internal.cluster.ClusterJournalText;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.TopicChange;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
@@ -25,7 +28,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Commands that list, show and undo the changes in the journal. Shared: any thread. */
 @Component
 public final class ChangeCommands implements CommandSet {
-    private static final long LAST = -1;
     private static final Pattern OF_NODE = Pattern.compile("(\\d{1,18})@(\\d{1,9})");
 
     private final ChangeSubmitter changes;
@@ -80,7 +82,8 @@ public final class ChangeCommands implements CommandSet {
             details = "Run it on the node that made the change. See docs/reference/shell.md#undoing-a-change.")
     @Descriptor("undoes a change: restores the previous stored values of its keys")
     @Arguments({
-        "[CHANGE]: its number in change:list; default: the last change of settings that is in effect",
+        "[CHANGE]: its number in change:list; default: the last change of settings that is in effect, unless a"
+                + " plugin made it by itself",
         "[--dry-run]: validates the change without applying it"
     })
     @JsonNames("change dryRun changes{key before after} message")
@@ -91,15 +94,28 @@ public final class ChangeCommands implements CommandSet {
                     "change=" + ofNode.group() + " is undone where it was made: run change:undo " + ofNode.group(1)
                             + " on node " + ofNode.group(2));
         }
-        long number = words.find(0).isPresent() ? words.positive(0) : LAST;
+        long number = words.find(0).isPresent() ? words.positive(0) : lastOfOperator();
         boolean isDryRun = words.has("--dry-run");
         return changes.journal().stream()
-                .filter(entry -> number == LAST
-                        ? JournalText.isInEffect(entry) && (entry.isOfSettings() || TopicChange.isIn(entry))
-                        : entry.number() == number)
+                .filter(entry -> entry.number() == number)
                 .findFirst()
                 .filter(TopicChange::isIn)
                 .map(entry -> topics.undo(Caller.of(session), entry, isDryRun))
                 .orElseGet(() -> changes.undo(session, number, isDryRun));
+    }
+
+    private long lastOfOperator() {
+        List<JournalEntry> open = new JournalText(changes.journal()).undoable(TopicChange::isIn);
+        // The metadata log does not say who made a change. Only the journal of the node that took it does.
+        ClusterView view = cluster;
+        Set<Long> ofPlugins =
+                view != null && !open.isEmpty() && open.get(0).source().equals("log")
+                        ? new ClusterJournalText(view.journals().join()).madeByPlugins()
+                        : Set.of();
+        return open.stream()
+                .map(JournalEntry::number)
+                .filter(number -> !ofPlugins.contains(number))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no change of settings to undo"));
     }
 }

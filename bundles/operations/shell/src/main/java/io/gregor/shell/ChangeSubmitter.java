@@ -151,17 +151,17 @@ public final class ChangeSubmitter {
                 : "changed on all nodes; change:undo " + number + " takes it back";
     }
 
-    /** Undoes a change; -1 means the last one. */
+    /** Undoes a change. */
     Details undo(CommandSession session, long number, boolean isDryRun) {
         LiveConfig config = live();
         Caller caller = Caller.of(session);
-        long checked = CheckedChanges.undo(caller, journal(), number, isDryRun);
+        CheckedChanges.checkUndo(caller, journal(), number, isDryRun);
         Optional<StepGroup> steps = StepGroup.of(journal(), number);
         if (steps.isPresent()) {
             return new StepwiseChange(config, changeProgress(session)).undo(steps.get(), caller, isDryRun);
         }
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
-        CompletableFuture<Outcome> change = config.undo(checked, caller.user(), caller.source(), isDryRun);
+        CompletableFuture<Outcome> change = config.undo(number, caller.user(), caller.source(), isDryRun);
         return changeProgress(session).until(change, isDryRun, made -> isDryRun ? reversed : changed(made));
     }
 

@@ -137,6 +137,9 @@ public interface LiveConfig {
         /** The source of a reload of the configuration file. */
         public static final String FROM_FILE = "file";
 
+        /** The source of a change that a plugin has made by itself, with its admin client. */
+        public static final String FROM_PLUGIN = "plugin";
+
         /** In a long entry that was not applied, this key has the number of the keys that are left out. */
         public static final String MORE_KEYS = "(more keys)";
 

@@ -1,5 +1,6 @@
 package io.gregor.shared.admin;
 
+import io.gregor.api.cluster.Topics;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
@@ -10,18 +11,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client's change of this node's settings or of the cluster defaults, which this node tries before the controller
  * stores it. Immutable.
  *
- * @param who the client's principal, which has ALTER_CONFIGS on the cluster
+ * @param client its principal has ALTER_CONFIGS on the cluster
  * @param mayAlter whether it has ALTER too
  * @param values computes the new values from the stored ones; may throw an {@link ApiException}
  */
 public record TriedChange(
-        String who,
+        RequestContext client,
         boolean mayAlter,
         Scope scope,
         Function<Map<String, String>, Map<String, @Nullable String>> values,
@@ -54,7 +56,13 @@ public record TriedChange(
     }
 
     private Proposal allowed(LiveConfig live, NodeConfig start) {
-        Proposal proposal = new Proposal(who, SOURCE, scope, values.apply(live.stored(scope)), isDryRun);
+        boolean isPlugin = client.fromPrivilegedListener && Topics.CLIENT_ID.equals(client.clientId());
+        Proposal proposal = new Proposal(
+                client.principal().toString(),
+                isPlugin ? LiveConfig.JournalEntry.FROM_PLUGIN : SOURCE,
+                scope,
+                values.apply(live.stored(scope)),
+                isDryRun);
         if (!mayAlter) {
             SettingRights.needingAlter(proposal, live, start).ifPresent(key -> {
                 throw SettingRights.refusal(key).exception();

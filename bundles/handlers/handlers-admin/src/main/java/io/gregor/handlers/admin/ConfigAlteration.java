@@ -122,7 +122,7 @@ public final class ConfigAlteration {
     private <R> CompletableFuture<ApiError> changeBroker(Request request, ConfigsRequest<R> body, R resource) {
         Scope scope = body.change(resource).key().name().isEmpty() ? Scope.CLUSTER : Scope.NODE;
         TriedChange change = new TriedChange(
-                request.context().principal().toString(),
+                request.context(),
                 authorization.isAllowed(
                         request.context(),
                         AclOperation.ALTER,

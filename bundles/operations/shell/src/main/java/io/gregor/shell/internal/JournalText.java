@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -102,23 +103,26 @@ public record JournalText(List<JournalEntry> entries) {
                 .orElseGet(Preview::none);
     }
 
-    /** Shows what undoing a change would do; -1 means the last change of settings that is in effect. */
+    /** Shows what undoing a change would do. */
     public Preview reversed(long number) {
         return entries.stream()
-                .filter(entry -> number < 0 ? isLast(entry) : entry.number() == number)
+                .filter(entry -> entry.number() == number)
                 .findFirst()
                 .map(entry -> Preview.of(
                         "undoes change " + entry.number() + "\n", changes(entry, entry.after(), entry.before())))
                 .orElseGet(Preview::none);
     }
 
-    /** Whether an undo without a number may mean this entry. */
-    public static boolean isLast(JournalEntry entry) {
-        return entry.isOfSettings() && isInEffect(entry);
+    /** The entries that an undo without a number may mean, newest first. */
+    public List<JournalEntry> undoable(Predicate<JournalEntry> isOfTopic) {
+        return entries.stream()
+                .filter(entry -> isInEffect(entry) && (entry.isOfSettings() || isOfTopic.test(entry)))
+                .filter(entry -> !entry.source().equals(JournalEntry.FROM_PLUGIN))
+                .toList();
     }
 
     /** Whether the entry was applied, is no undo, and was not undone. */
-    public static boolean isInEffect(JournalEntry entry) {
+    private static boolean isInEffect(JournalEntry entry) {
         String result = entry.result();
         return entry.isApplied() && !result.contains("takes back") && !result.contains("taken back by");
     }

@@ -26,7 +26,9 @@ class JournalTextTest {
     @Test
     void previewsAnUndo() {
         assertThat(journal.reversed(2).text()).isEqualTo("undoes change 2\nKEY  BEFORE  AFTER\na    -       1");
-        assertThat(journal.reversed(-1).text()).startsWith("undoes change 1\n");
+        assertThat(journal.undoable(entry -> false))
+                .extracting(JournalEntry::number)
+                .startsWith(1L);
     }
 
     @Test
@@ -53,7 +55,9 @@ class JournalTextTest {
                 entry(4, Map.of(), Map.of("a", "1"), "applied")));
 
         assertThat(text.details(5).text()).endsWith("SUBJECT   BEFORE  AFTER\nplugin a  1.0     1.1");
-        assertThat(text.reversed(-1).text()).startsWith("undoes change 4\n");
+        assertThat(text.undoable(entry -> false))
+                .extracting(JournalEntry::number)
+                .containsExactly(4L);
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ConfigEdit;
-import io.gregor.shell.internal.JournalText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,28 +29,22 @@ public final class CheckedChanges {
     }
 
     /**
-     * Returns the number to undo. For a caller with a check it is never -1, so that the node undoes the change that was
-     * checked and not a newer one.
+     * Checks the undo of a change.
      *
-     * @param number a change, or -1 for the last one
      * @throws IllegalArgumentException if the caller may not undo it
      */
-    public static long undo(Caller caller, List<JournalEntry> journal, long number, boolean isDryRun) {
+    public static void checkUndo(Caller caller, List<JournalEntry> journal, long number, boolean isDryRun) {
         Consumer<Proposal> check = caller.check();
         if (check == null) {
-            return number;
+            return;
         }
         JournalEntry entry = journal.stream()
-                .filter(one -> number < 0 ? JournalText.isLast(one) : one.number() == number)
+                .filter(one -> one.number() == number)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        number < 0
-                                ? "there is no change of settings to undo"
-                                : "change " + number + " is not in the journal"));
+                .orElseThrow(() -> new IllegalArgumentException("change " + number + " is not in the journal"));
         Map<String, @Nullable String> values = new TreeMap<>();
         entry.after().keySet().forEach(key -> values.put(key, null));
         values.putAll(entry.before());
         check.accept(new Proposal(caller.user(), caller.source(), entry.scope(), values, isDryRun));
-        return entry.number();
     }
 }

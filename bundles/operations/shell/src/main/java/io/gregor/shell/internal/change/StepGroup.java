@@ -25,19 +25,12 @@ public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
      * Finds the group of a change.
      *
      * @param journal newest first
-     * @param number that of a step or of the group's entry; -1 for the last change of settings that is in effect
+     * @param number that of a step or of the group's entry
      */
     public static Optional<StepGroup> of(List<JournalEntry> journal, long number) {
-        long wanted = number >= 0
-                ? number
-                : journal.stream()
-                        .filter(StepGroup::isOpen)
-                        .findFirst()
-                        .map(JournalEntry::number)
-                        .orElse(number);
         return journal.stream()
                 .filter(entry -> !entry.isOfSettings() && entry.result().startsWith(RESULT))
-                .filter(entry -> entry.number() == wanted || names(entry, wanted))
+                .filter(entry -> entry.number() == number || names(entry, number))
                 .findFirst()
                 .map(entry -> new StepGroup(
                         entry,

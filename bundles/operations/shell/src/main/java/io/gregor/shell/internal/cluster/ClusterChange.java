@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One change with the journal entries that record it. Each node records a change of the cluster's defaults under a
@@ -75,6 +76,12 @@ final class ClusterChange {
     /** The entry of the node on which the change was made, as far as the journals tell. */
     Sighting origin() {
         return Collections.min(sightings, Comparator.comparingInt(Sighting::distance));
+    }
+
+    /** Its number in this node's journal, if it is there. */
+    Stream<Long> localNumber() {
+        return sightings.stream().filter(one -> one.node().isLocal()).map(one -> one.entry()
+                .number());
     }
 
     /** The other nodes that have applied it. */

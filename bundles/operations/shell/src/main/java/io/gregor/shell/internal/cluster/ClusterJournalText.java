@@ -8,6 +8,8 @@ import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Formats the journals of all nodes. Change 7 of node 2 is called {@code 7@2} on other nodes, so that nobody undoes
@@ -29,6 +31,14 @@ public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
                 .map(failure -> "not listed: " + failure.getMessage())
                 .toList();
         return JournalText.matching(table, filters).withNotesBelow(notes);
+    }
+
+    /** The numbers of this node's entries for changes that a plugin has made on any node. */
+    public Set<Long> madeByPlugins() {
+        return ClusterChange.of(journals).stream()
+                .filter(change -> change.origin().entry().source().equals(JournalEntry.FROM_PLUGIN))
+                .flatMap(ClusterChange::localNumber)
+                .collect(Collectors.toSet());
     }
 
     /** Shows one change of one node. */
