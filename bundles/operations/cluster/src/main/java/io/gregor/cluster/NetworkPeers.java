@@ -1,5 +1,6 @@
 package io.gregor.cluster;
 
+import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.call.CallReceiver;
 import io.gregor.cluster.internal.call.CallSender;
 import io.gregor.cluster.internal.call.ClusterSecret;
@@ -18,6 +19,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.keys.GregorConfigs;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +99,19 @@ public final class NetworkPeers implements Peers {
         return sender.send(nodeId, operation, payload, timeout, true);
     }
 
+    /** Completes when the node, which may run Kafka, has responded to a request. */
+    CompletableFuture<Void> ping(int nodeId, Duration timeout) {
+        Runnable ping = () -> {
+            try (SelectorLink link = open(nodeId, members().routeOfKafkaRequest(nodeId), timeout)) {
+                link.ping();
+            } catch (IOException fault) {
+                throw new PeerException(Kind.UNREACHABLE, nodeId, CallFaults.reason(fault));
+            }
+        };
+        // The link's own limit does not cover the look-up of a name.
+        return CompletableFuture.runAsync(ping, threads).orTimeout(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     CallReceiver receiver() {
         return sender.local();
     }
@@ -106,7 +121,10 @@ public final class NetworkPeers implements Peers {
     }
 
     private CallSender.Link open(int nodeId, Duration timeout) {
-        Members.Route route = members().route(nodeId);
+        return open(nodeId, members().route(nodeId), timeout);
+    }
+
+    private SelectorLink open(int nodeId, Members.Route route, Duration timeout) {
         if (route.role() == Role.CONTROLLER) {
             return new SelectorLink(route.endpoint(), controllers.channelBuilder(), timeout);
         }

@@ -1,22 +1,29 @@
 package io.gregor.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gregor.cluster.internal.call.CallFaults;
-import io.gregor.cluster.internal.update.ControllerCalls;
+import io.gregor.cluster.internal.stop.ControllerCalls;
+import io.gregor.cluster.internal.stop.StartCheck;
+import io.gregor.cluster.internal.stop.StopIntent;
+import io.gregor.cluster.internal.stop.StopJudge;
+import io.gregor.cluster.internal.stop.Supervisor;
 import io.gregor.cluster.internal.update.NodeProcess;
-import io.gregor.cluster.internal.update.StopCosts;
 import io.gregor.internal.broker.ControlledShutdown;
 import io.gregor.internal.change.ConfigReload;
+import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.metadata.ControllerChannels;
+import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Readiness;
-import io.gregor.internal.node.Role;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.rollout.StopCheck;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.shared.drain.NodeDrain;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.metadata.Replicas;
 import org.jspecify.annotations.Nullable;
@@ -38,15 +46,20 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Checks, drains and ends this node for a restart. Shared: any thread; the drain is owned by {@code gregor-restart}. */
-@Component(service = {NodeProcess.class, StopCheck.class})
-public final class OwnProcess implements NodeProcess {
+@Component(
+        immediate = true,
+        service = {NodeProcess.class, StopCheck.class, PeerOperation.class},
+        property = PeerOperation.NAME + "=" + AskedCluster.INTENT)
+public final class OwnProcess implements NodeProcess, PeerOperation {
     /** Spans many polls of a wait, and leaves no idle thread after it. */
     private static final long CHANNEL_SECONDS = 10;
 
     private final NodeConfig config;
     private final Readiness readiness;
     private final NodeFaults faults;
-    private final KRaftMetadataCache metadata;
+    private final AskedCluster cluster;
+    private final StopJudge judge;
+    private final StartCheck start;
     private final ControllerCalls controller;
     private final String id;
     private final AtomicBoolean isRestarting = new AtomicBoolean();
@@ -71,13 +84,17 @@ public final class OwnProcess implements NodeProcess {
             @Reference Readiness readiness,
             @Reference NodeFaults faults,
             @Reference(target = "(view=applied)") KRaftMetadataCache metadata,
+            @Reference MetadataFeed feed,
+            @Reference NetworkPeers peers,
             @Reference ControllerChannels channels) {
         this.config = config;
         this.readiness = readiness;
         this.faults = faults;
-        this.metadata = metadata;
         controller =
                 new ControllerCalls(channels, CompletableFuture.delayedExecutor(CHANNEL_SECONDS, TimeUnit.SECONDS));
+        cluster = new AskedCluster(config, readiness, metadata, feed, peers, controller, () -> replication);
+        judge = new StopJudge(config.nodeId(), cluster, Time.SYSTEM);
+        start = new StartCheck(context::getProperty, StartCheck.LIMIT);
         id = String.valueOf(context.getProperty(Constants.FRAMEWORK_UUID));
     }
 
@@ -100,9 +117,7 @@ public final class OwnProcess implements NodeProcess {
     @Override
     public List<String> doubts() {
         List<String> doubts = new ArrayList<>();
-        if (!Boolean.parseBoolean(System.getenv("GREGOR_SUPERVISED"))) {
-            doubts.add("it has no supervisor, so you must start it when it has ended");
-        }
+        Supervisor.doubt(System.getenv()).ifPresent(doubts::add);
         Optional.ofNullable(file)
                 .map(known -> known.reload("", true).join().outcome().error())
                 .filter(ApiError::isFailure)
@@ -112,31 +127,37 @@ public final class OwnProcess implements NodeProcess {
     }
 
     @Override
-    public Cost cost() {
-        StopCosts costs = new StopCosts(config.nodeId());
-        try {
-            if (config.roles().contains(Role.CONTROLLER)) {
-                costs.quorum(controller.voters(), metadata::isBrokerShuttingDown);
-            }
-            return costs.partitions(partitions()).total();
-        } catch (IllegalStateException unknown) {
-            return costs.unknown(CallFaults.reason(unknown)).total();
-        }
+    public Optional<String> startObstacle(Path distribution) {
+        return start.obstacle(distribution);
     }
 
-    private List<PartitionStatus> partitions() {
-        ReplicationView view = replication;
-        if (view == null && config.roles().contains(Role.BROKER)) {
-            throw new IllegalStateException("the broker starts or stops");
-        }
-        return view == null ? List.of() : view.partitions().rows();
+    @Override
+    public Cost cost() {
+        return judge.cost();
+    }
+
+    @Override
+    public Cost reserve() {
+        return judge.reserve();
+    }
+
+    /** At worst, a caller delays a controller's stop. With CLUSTER_ACTION, it could as well fence brokers. */
+    @Override
+    public boolean needsSecret(String operation) {
+        return false;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
+        StopIntent intent = judge.intent(callerId, Boolean.parseBoolean(new String(payload, UTF_8)));
+        return CompletableFuture.completedFuture(intent.name().getBytes(UTF_8));
     }
 
     @Override
     public String takeLeaders() {
         int own = config.nodeId();
         try {
-            List<TopicPartition> due = partitions().stream()
+            List<TopicPartition> due = cluster.partitions().stream()
                     .filter(one -> one.registration().preferredReplica() == own
                             && one.registration().leader != own
                             && Replicas.contains(one.registration().isr, own))

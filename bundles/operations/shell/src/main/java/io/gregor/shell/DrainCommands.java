@@ -108,22 +108,28 @@ public final class DrainCommands implements CommandSet {
             example = "node:spare",
             details =
                     """
-                    The command fails if you should wait. If stopping the node causes harm that waiting cannot prevent,
-                    such as taking a partition's only replica offline, it succeeds and names that harm in `losses`. See
-                    docs/operate/run.md#draining-a-node.""")
+                    The command asks the active controller and the other nodes, and fails if you should wait. If stopping
+                    the node causes harm that waiting cannot prevent, such as taking a partition's only replica offline, it
+                    succeeds and names that harm in `losses`. `warnings` says what it could not check. See
+                    docs/operate/run.md#waiting-until-a-stop-is-safe.""")
     @Descriptor("checks whether this node can stop now without breaking min ISR or the controller quorum")
-    @JsonNames("message losses")
-    public Details spare() {
-        StopCheck.Cost cost =
-                LateServices.require(check, "the quorum cannot be asked yet").cost();
+    @Arguments("[--reserve]: if the node can stop, makes other nodes wait for its stop, for up to 60 seconds")
+    @JsonNames("message losses warnings")
+    public Details spare(ParsedArguments words) {
+        StopCheck present = LateServices.require(check, "the quorum cannot be asked yet");
+        StopCheck.Cost cost = words.has("--reserve") ? present.reserve() : present.cost();
         if (!cost.obstacles().isEmpty()) {
             throw new IllegalArgumentException(Printable.of(String.join("; ", cost.obstacles())));
         }
+        String verdict = cost.losses().isEmpty()
+                ? "the cluster can spare this node"
+                : "waiting would not help: " + String.join("; ", cost.losses());
         return Details.message(
-                        cost.losses().isEmpty()
-                                ? "the cluster can spare this node"
-                                : "waiting would not help: " + String.join("; ", cost.losses()))
-                .with("losses", cost.losses());
+                        cost.warnings().isEmpty()
+                                ? verdict
+                                : verdict + "; warning: " + String.join("; ", cost.warnings()))
+                .with("losses", cost.losses())
+                .with("warnings", cost.warnings());
     }
 
     /** What the cluster loses with this broker. */

@@ -18,7 +18,10 @@ public final class GregorNodes {
     /** From this level on, a controller stores the settings of plugins on topics, and a broker obeys their guards. */
     private static final int TOPIC_SETTINGS = 2;
 
-    private static final VersionRange RANGE = VersionRange.of(0, TOPIC_SETTINGS);
+    /** From this level on, a node tells the others whether it is about to stop. */
+    private static final int STOP_INTENTS = 3;
+
+    private static final VersionRange RANGE = VersionRange.of(0, STOP_INTENTS);
 
     private GregorNodes() {}
 
@@ -50,8 +53,21 @@ public final class GregorNodes {
 
     /** Whether a node with these supported features knows the settings of plugins on topics. */
     public static boolean knowsTopicSettings(Map<String, VersionRange> features) {
+        return hasLevel(features, TOPIC_SETTINGS);
+    }
+
+    /** Whether this node has registered as one that tells whether it is about to stop. */
+    public static boolean tellsStopIntent(ClusterImage cluster, int nodeId) {
+        BrokerRegistration broker = cluster.broker(nodeId);
+        ControllerRegistration controller = cluster.controllers().get(nodeId);
+        return broker != null
+                ? hasLevel(broker.supportedFeatures(), STOP_INTENTS)
+                : controller != null && hasLevel(controller.supportedFeatures(), STOP_INTENTS);
+    }
+
+    private static boolean hasLevel(Map<String, VersionRange> features, int level) {
         VersionRange range = features.get(FEATURE);
-        return range != null && range.max() >= TOPIC_SETTINGS;
+        return range != null && range.max() >= level;
     }
 
     /** The ids of the registered brokers, fenced or not, that would serve a guarded topic without its filters. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.image.ClusterImage;
@@ -39,11 +40,15 @@ public record Members(ClusterImage cluster, NodeConfig config) {
         if (!node.isGregor()) {
             throw unsupported(id, "runs Kafka or an earlier release of Gregor");
         }
+        return route(id, GregorNodes::isGregor);
+    }
+
+    private Route route(int id, Predicate<ControllerRegistration> takesRequest) {
         boolean reachesBrokers = config.roles().contains(Role.BROKER);
         BrokerRegistration broker = cluster.broker(id);
         ControllerRegistration controller = cluster.controllers().get(id);
         if (controller != null
-                && GregorNodes.isGregor(controller)
+                && takesRequest.test(controller)
                 && (broker == null || broker.fenced() || !reachesBrokers)) {
             return new Route(
                     Role.CONTROLLER,
@@ -56,6 +61,11 @@ public record Members(ClusterImage cluster, NodeConfig config) {
             throw unsupported(id, "a controller cannot call brokers: run the command on a broker");
         }
         return new Route(Role.BROKER, endpoint(id, broker.listeners(), config.interBrokerListener()));
+    }
+
+    /** Like {@link #route(int)}, for a request that Kafka takes too. */
+    public Route routeOfKafkaRequest(int id) {
+        return route(id, controller -> true);
     }
 
     private ClusterNode node(int id) {

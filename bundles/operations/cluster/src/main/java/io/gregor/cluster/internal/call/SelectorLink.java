@@ -16,6 +16,7 @@ import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Time;
@@ -65,13 +66,27 @@ public final class SelectorLink implements CallSender.Link {
 
     @Override
     public ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException {
+        ByteBuffer response = send(header(Peers.API_KEY, REQUEST_HEADER_VERSION), head, payload);
+        ResponseHeader.parse(response, RESPONSE_HEADER_VERSION);
+        return response;
+    }
+
+    /** Waits for the response to an ApiVersions request, which every node serves without a right. */
+    public void ping() throws IOException {
+        ApiKeys api = ApiKeys.API_VERSIONS;
+        send(header(api.id, api.requestHeaderVersion((short) 0)), ByteBuffer.allocate(0), ByteBuffer.allocate(0));
+    }
+
+    private static ByteBuffer header(short apiKey, short headerVersion) {
+        RequestHeaderData fields =
+                new RequestHeaderData().setRequestApiKey(apiKey).setClientId(NAME);
+        return MessageUtil.toByteBufferAccessor(fields, headerVersion).buffer();
+    }
+
+    private ByteBuffer send(ByteBuffer header, ByteBuffer head, ByteBuffer payload) throws IOException {
         if (!isConnected) {
             connect();
         }
-        RequestHeaderData fields =
-                new RequestHeaderData().setRequestApiKey(Peers.API_KEY).setClientId(NAME);
-        ByteBuffer header =
-                MessageUtil.toByteBufferAccessor(fields, REQUEST_HEADER_VERSION).buffer();
         int sizeBytes = header.remaining() + head.remaining() + payload.remaining();
         ByteBuffer size = ByteBuffer.allocate(Integer.BYTES).putInt(0, sizeBytes);
         selector.send(new NetworkSend(NAME, new ByteBufferSend(size, header, head, payload)));
@@ -85,9 +100,7 @@ public final class SelectorLink implements CallSender.Link {
                             + " is its listener for other nodes, and that its socket.request.max.bytes is at least "
                             + sizeBytes);
         }
-        ByteBuffer response = selector.completedReceives().iterator().next().payload();
-        ResponseHeader.parse(response, RESPONSE_HEADER_VERSION);
-        return response;
+        return selector.completedReceives().iterator().next().payload();
     }
 
     /** Tries each address of the host, as Kafka's clients do. */

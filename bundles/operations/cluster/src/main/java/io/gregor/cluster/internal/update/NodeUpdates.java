@@ -162,7 +162,7 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation {
                 updates.progress(),
                 last,
                 Traffic.of(host.totals()),
-                Objects.requireNonNullElse(call.restart(), RestartCall.STATE).answer(process)));
+                Objects.requireNonNullElse(call.restart(), RestartCall.STATE).answer(process, status)));
         return call.unstage() ? updates.unstage().thenApply(done -> answer) : CompletableFuture.completedFuture(answer);
     }
 

@@ -8,6 +8,7 @@ import io.gregor.cluster.internal.update.RestartFile.Position;
 import io.gregor.cluster.internal.update.RestartFile.Stage;
 import io.gregor.cluster.internal.update.UpdateOrder.Kind;
 import io.gregor.internal.rollout.ClusterUpdates.End;
+import io.gregor.internal.rollout.ClusterUpdates.Restarts;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * Carries out a plan by restarts, one node at a time. Owned by the leading thread.
  *
  * <pre>
- *  DUE:    all others are ready ──▶ can be spared ──▶ release stored
+ *  DUE:    all others are ready ──▶ can be spared ──▶ would start ──▶ release stored
  *  BEGUN:  ended ──▶ in sync ──▶ leads again ──▶ compared
  * </pre>
  *
@@ -154,16 +155,25 @@ final class RollingRestart {
         }
         awaitNo(() -> unready(plan.members().ids().stream().filter(other -> other != node && !isSuspect(other))));
         awaitNo(() -> obstacle(node, Action.OBSTACLES, RollingRestart::needed));
+        if (!isGoingBack()) {
+            requireStart(node);
+        }
         String process = ask(node, Action.STATE).process();
         if (plan.order().kind() != Kind.RESTART) {
             staged.add(node);
             calls.require(
-                    node,
-                    (isGoingBack() ? plan.order().reversed() : plan.order()).stepAtNextStart(running),
-                    progress);
+                    node, (isGoingBack() ? plan.order().reversed() : plan.order()).stepAtNextStart(running), progress);
         }
         advance(position.begun(process));
         return true;
+    }
+
+    /** The check of the plan may be hours old. */
+    private void requireStart(int node) {
+        if (!calls.requireStart(node, plan.order(), progress) && plan.order().restarts() != Restarts.CONFIRMED) {
+            throw new IllegalArgumentException(
+                    "node " + node + " may not start again; run gregor check there, or add --yes");
+        }
     }
 
     /** A node that still has the bad release may never be ready. */
@@ -250,7 +260,7 @@ final class RollingRestart {
     }
 
     private RestartCall call(Action action) {
-        return new RestartCall(action, position.process(), plan.order().terms().who());
+        return new RestartCall(action, position.process(), plan.order().terms().who(), null);
     }
 
     private String running(int node) {

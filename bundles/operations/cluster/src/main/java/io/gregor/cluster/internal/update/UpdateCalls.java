@@ -3,9 +3,11 @@ package io.gregor.cluster.internal.update;
 import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.cluster.internal.judge.Watch;
 import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.cluster.internal.stop.StartCheck;
 import io.gregor.cluster.internal.update.UpdateCall.Answer;
 import io.gregor.internal.cluster.Peers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -21,15 +23,47 @@ record UpdateCalls(RolloutHost host, NodeServices services) {
 
     private static final long LONGEST_STEP_MS = 300_000;
 
+    /** For a node that itself waits for silent nodes before it answers. */
+    private static final Duration JUDGING = Duration.ofSeconds(30);
+
     CompletableFuture<Answer> send(int node, UpdateCall call) {
+        return send(node, call, TIMEOUT);
+    }
+
+    private CompletableFuture<Answer> send(int node, UpdateCall call, Duration timeout) {
         return services.find(Peers.class)
-                .callWithSecret(node, NodeUpdates.OPERATION, JsonPayload.write(call), TIMEOUT)
+                .callWithSecret(node, NodeUpdates.OPERATION, JsonPayload.write(call), timeout)
                 .thenApply(bytes -> JsonPayload.read(bytes, Answer.class));
     }
 
     RestartCall.State send(int node, RestartCall call) {
+        return send(node, call, call.action() == RestartCall.Action.STATE ? TIMEOUT : JUDGING);
+    }
+
+    private RestartCall.State send(int node, RestartCall call, Duration timeout) {
         return Objects.requireNonNull(
-                send(node, new UpdateCall(null, call, false)).join().process());
+                send(node, new UpdateCall(null, call, false), timeout).join().process());
+    }
+
+    /** Throws if the node would not start again. Returns false if its check has failed to tell. */
+    boolean requireStart(int node, UpdateOrder order, UpdateProgress progress) {
+        progress.say(node, "checking that it would start");
+        RestartCall.State state =
+                patiently(() -> send(node, RestartCall.checkStart(order), StartCheck.LIMIT.plus(TIMEOUT)));
+        if (!state.notes().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "node " + node + " would not start again: " + String.join("; ", state.notes()));
+        }
+        List<String> unchecked = state.unchecked();
+        if (unchecked == null) {
+            progress.warn(
+                    node,
+                    List.of("its release checks neither its start nor whether the other nodes live;"
+                            + " run gregor check there, and stop no other node meanwhile"));
+            return true;
+        }
+        progress.warn(node, unchecked);
+        return unchecked.isEmpty();
     }
 
     Answer ask(int node, UpdateCall call) {

@@ -8,7 +8,9 @@ import io.gregor.internal.rollout.ClusterUpdates.End;
 import io.gregor.internal.rollout.ClusterUpdates.Restarts;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
 import io.gregor.internal.rollout.RolloutTerms;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -85,14 +87,15 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         return noted(position.plan(), restart.unstage(result));
     }
 
+    /** Returns whether the operator must confirm. Older nodes need no confirmation, since every upgrade has them. */
     private boolean warn(ClusterPlan plan) {
         boolean hasWarnings = false;
         for (int node : plan.needed()) {
-            for (String warning : calls.send(node, new RestartCall(RestartCall.Action.WARNINGS, "", ""))
-                    .notes()) {
-                progress.say(node, "warning: " + warning);
-                hasWarnings = true;
-            }
+            boolean isChecked = calls.requireStart(node, plan.order(), progress);
+            RestartCall.State state = calls.send(node, RestartCall.WARNINGS);
+            progress.warn(node, state.notes());
+            progress.warn(node, Objects.requireNonNullElse(state.unchecked(), List.of()));
+            hasWarnings |= !isChecked || !state.notes().isEmpty();
         }
         return hasWarnings;
     }

@@ -51,6 +51,13 @@ record UpdateOrder(Kind kind, String distribution, RolloutTerms terms, Restarts 
         long watchMs = Math.min(HANDLER_WATCH_MS, terms.durationMs());
         double errorPercent = Math.max(terms.errorPercent(), kind == Kind.UNDO ? LEAST_ERROR_PERCENT_OF_UNDO : 0);
         return new UpdateCall.Step(
-                UUID.randomUUID().toString(), distribution, from, terms.who(), watchMs, isDryRun, errorPercent, isByRestart);
+                UUID.randomUUID().toString(),
+                distribution,
+                from,
+                terms.who(),
+                watchMs,
+                isDryRun,
+                errorPercent,
+                isByRestart);
     }
 }

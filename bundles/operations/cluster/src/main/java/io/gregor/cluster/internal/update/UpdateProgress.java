@@ -4,6 +4,7 @@ import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.internal.rollout.ClusterUpdates.Result;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -41,6 +42,10 @@ final class UpdateProgress {
 
     void say(int node, String text) {
         say("node " + node + ": " + text);
+    }
+
+    void warn(int node, List<String> warnings) {
+        warnings.forEach(warning -> say(node, "warning: " + warning));
     }
 
     private static <T> void keep(Deque<T> latest, T next) {

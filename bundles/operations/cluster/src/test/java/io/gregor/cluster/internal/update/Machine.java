@@ -11,7 +11,9 @@ import io.gregor.internal.rollout.Change;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Order;
 
@@ -25,6 +27,8 @@ final class Machine implements Updates, NodeServices, NodeProcess {
     Way way = Way.SHORT_WAIT;
     List<String> obstacles = List.of();
     List<String> doubts = List.of();
+    Supplier<Optional<String>> startCheck = Optional::empty;
+    boolean isReserved;
     boolean leads = true;
 
     final SimulatedCluster.Node node;
@@ -60,6 +64,12 @@ final class Machine implements Updates, NodeServices, NodeProcess {
                 .thenApply(answer -> new String(without("version", answer), UTF_8)
                         .replaceAll(",\"process\":\\{[^}]*}", "")
                         .getBytes(UTF_8));
+    }
+
+    /** Neither reads nor writes the fields that 0.2 does not have. */
+    void speakAsRelease02() {
+        node.updates = () -> (operation, caller, call) -> bundle().run(operation, caller, without("start", call))
+                .thenApply(answer -> without("unchecked", answer));
     }
 
     @Override
@@ -114,7 +124,18 @@ final class Machine implements Updates, NodeServices, NodeProcess {
 
     @Override
     public Cost cost() {
-        return new Cost(obstacles, List.of());
+        return new Cost(obstacles, List.of(), List.of());
+    }
+
+    @Override
+    public Cost reserve() {
+        isReserved = obstacles.isEmpty();
+        return cost();
+    }
+
+    @Override
+    public Optional<String> startObstacle(Path distribution) {
+        return startCheck.get();
     }
 
     @Override
@@ -126,6 +147,13 @@ final class Machine implements Updates, NodeServices, NodeProcess {
     @Override
     public void restart(String who) {
         assertThat(obstacles).isEmpty();
+        assertThat(isReserved).isTrue();
+        crash();
+    }
+
+    /** The process ends, and its supervisor starts it again. */
+    void crash() {
+        isReserved = false;
         assertThat(cluster.nodes.values()).as("one at a time").noneMatch(one -> one.isCutOff);
         node.isCutOff = true;
         leads = false;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +52,7 @@ class RollingRestartTest {
         assertThat(starts)
                 .containsExactly(
                         "2=0.1.1", "3=0.1.1", "9=0.1.1", "1=0.1.1", "2=0.1.0", "3=0.1.0", "9=0.1.0", "1=0.1.0");
-        assertThat(machines.values()).allMatch(machine -> machine.leads);
+        assertThat(machines.values()).allMatch(machine -> machine.leads && !machine.isReserved);
     }
 
     @Test
@@ -65,6 +66,55 @@ class RollingRestartTest {
     void restartsWithoutARelease() {
         assertThat(end(leader.restart(TERMS, Restarts.ALLOWED, line -> {}))).isEqualTo("restarted: nodes=1,2,3,9");
         assertThat(starts).containsExactly("2=0.1.0", "3=0.1.0", "9=0.1.0", "1=0.1.0");
+    }
+
+    @Test
+    void nodeThatWouldNotStartRefusesEvenAConfirmedRestart() {
+        machine(3).startCheck = () -> Optional.of("a typo");
+        assertThat(end(leader.restart(TERMS, Restarts.CONFIRMED, this::hear)))
+                .isEqualTo("refused, nothing has changed: node 3 would not start again: a typo");
+        assertThat(starts).isEmpty();
+    }
+
+    @Test
+    void nodeWhoseFileBreaksMeanwhileKeepsRunning() {
+        events.put("node 2: restarted", () -> machine(3).startCheck = () -> Optional.of("a typo"));
+        assertThat(update()).isEqualTo("rolled back: node 3 would not start again: a typo");
+        assertThat(starts).containsExactly("2=0.1.1", "2=0.1.0");
+    }
+
+    @Test
+    void checkWithoutAVerdictNeedsConfirmation() {
+        machine(3).startCheck = () -> {
+            throw new IllegalStateException("no memory");
+        };
+        assertThat(update()).contains("--yes");
+        assertThat(cluster.progress).contains("node 3: warning: its start is not checked: no memory");
+        assertThat(end(leader.restart(TERMS, Restarts.CONFIRMED, this::hear))).startsWith("restarted");
+    }
+
+    @Test
+    void doubtThatNobodyHasConfirmedEndsTheRestarts() {
+        update();
+        events.put("node 2: restarted", () -> machine(3).startCheck = () -> Optional.of("a typo"));
+        assertThat(end(leader.restart(TERMS, Restarts.ALLOWED, this::hear)))
+                .startsWith("incomplete: node 3 may not start");
+    }
+
+    @Test
+    void keyThatTheInstalledReleaseRefusesStopsOnlyTheWayBackToIt() {
+        update();
+        machine(3).startCheck = () -> Optional.of("a new key");
+        assertThat(end(leader.restart(TERMS, Restarts.ALLOWED, this::hear))).contains("--yes");
+        assertThat(end(leader.restart(TERMS, Restarts.CONFIRMED, this::hear))).startsWith("restarted");
+        assertThat(end(leader.undo(TERMS, Restarts.CONFIRMED, this::hear))).contains("node 3 would not start again");
+    }
+
+    @Test
+    void nodeOfRelease02RestartsWithAWarning() {
+        machine(3).speakAsRelease02();
+        assertThat(update()).startsWith("updated");
+        assertThat(cluster.progress).anyMatch(line -> line.startsWith("node 3: warning: its release checks neither"));
     }
 
     @Test
@@ -128,7 +178,7 @@ class RollingRestartTest {
 
     @Test
     void releaseThatCrashesWhileItWarmsUpReachesOneNode() {
-        when("node 2: restarted with 0.1.1", () -> machine(2).restart("a crash"));
+        when("node 2: restarted with 0.1.1", () -> machine(2).crash());
         assertThat(update()).startsWith("rolled back: node 2: it has restarted");
         assertThat(starts).containsExactly("2=0.1.1", "2=0.1.1", "2=0.1.0");
     }

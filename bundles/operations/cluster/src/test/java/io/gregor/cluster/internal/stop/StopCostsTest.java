@@ -1,10 +1,12 @@
-package io.gregor.cluster.internal.update;
+package io.gregor.cluster.internal.stop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.rollout.StopCheck;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 import org.apache.kafka.common.metadata.PartitionRecord;
@@ -27,7 +29,7 @@ class StopCostsTest {
     void partitionIsAnObstacleOnlyIfWaitingHelps(String replicas, String isr, int minIsr, int obstacles, int losses) {
         PartitionRegistration registration = new PartitionRegistration(
                 new PartitionRecord().setReplicas(ids(replicas)).setIsr(ids(isr)));
-        StopCheck.Cost cost = new StopCosts(1)
+        StopCheck.Cost cost = new StopCosts(1, staying(""))
                 .partitions(
                         List.of(new PartitionStatus(new TopicPartition("orders", 0), registration, minIsr, List.of())))
                 .total();
@@ -48,17 +50,20 @@ class StopCostsTest {
         "1, '', '', 0, 1"
     })
     void quorumNeedsAMajorityWithoutThisNode(String voters, String behind, String drained, int obstacles, int losses) {
-        StopCheck.Cost cost = new StopCosts(1)
-                .quorum(
-                        ids(voters).stream()
-                                .map(id -> new ReplicaState()
-                                        .setReplicaId(id)
-                                        .setLastCaughtUpTimestamp(ids(behind).contains(id) ? 1_000 : 9_000))
-                                .toList(),
-                        ids(drained)::contains)
+        StopCheck.Cost cost = new StopCosts(1, staying(drained))
+                .quorum(ids(voters).stream()
+                        .map(id -> new ReplicaState()
+                                .setReplicaId(id)
+                                .setLastCaughtUpTimestamp(ids(behind).contains(id) ? 1_000 : 9_000))
+                        .toList())
                 .total();
         assertThat(cost.obstacles()).hasSize(obstacles);
         assertThat(cost.losses()).hasSize(losses);
+    }
+
+    private static Neighbours staying(String drained) {
+        return new Neighbours(
+                Map.of(2, StopIntent.STAYS, 3, StopIntent.STAYS), Map.of(), Set.of(), Set.copyOf(ids(drained)));
     }
 
     private static List<Integer> ids(String digits) {

@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.update;
+package io.gregor.cluster.internal.stop;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.metadata.ControllerChannels;
@@ -14,7 +14,7 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
+import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -45,12 +45,12 @@ public final class ControllerCalls {
         this.expiry = expiry;
     }
 
-    /** Needs the controller role. */
-    public List<ReplicaState> voters() {
+    /** Describes the metadata log and its voters, over a channel of this role. */
+    public PartitionData quorum(Role role) {
         var request = new DescribeQuorumRequest.Builder(
                 DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION));
-        DescribeQuorumResponse response = (DescribeQuorumResponse) ask(Role.CONTROLLER, request, AclOperation.DESCRIBE);
-        return response.data().topics().get(0).partitions().get(0).currentVoters();
+        DescribeQuorumResponse response = (DescribeQuorumResponse) ask(role, request, AclOperation.DESCRIBE);
+        return response.data().topics().get(0).partitions().get(0);
     }
 
     /** Needs the broker role. */

@@ -1,8 +1,9 @@
-package io.gregor.cluster.internal.update;
+package io.gregor.cluster.internal.stop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.internal.node.Role;
 import io.gregor.testing.Fake;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +23,10 @@ class ControllerCallsTest {
 
     @Test
     void pollsShareAChannelUntilItExpires() {
-        calls.voters();
-        calls.voters();
+        calls.quorum(Role.BROKER);
+        calls.quorum(Role.BROKER);
         expiries.forEach(Runnable::run);
-        calls.voters();
+        calls.quorum(Role.BROKER);
 
         assertThat(events).containsExactly("start", "sendRequest", "sendRequest", "shutdown", "start", "sendRequest");
     }
@@ -34,7 +35,7 @@ class ControllerCallsTest {
     void leavesAControllerThatNoLongerLeads() {
         error = Errors.NOT_LEADER_OR_FOLLOWER;
 
-        assertThatThrownBy(calls::voters).hasMessageContaining("NOT_LEADER_OR_FOLLOWER");
+        assertThatThrownBy(() -> calls.quorum(Role.BROKER)).hasMessageContaining("NOT_LEADER_OR_FOLLOWER");
 
         assertThat(events).containsExactly("start", "sendRequest", "shutdown");
     }

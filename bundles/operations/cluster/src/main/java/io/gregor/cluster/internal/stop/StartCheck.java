@@ -1,0 +1,94 @@
+package io.gregor.cluster.internal.stop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs {@code gregor check} with the file, the overrides and the environment of this node's start. It is a process of its
+ * own, because it loads the jars in {@code deploy/} afresh and may belong to another release. Immutable.
+ *
+ * @param framework the properties that the launcher has set
+ */
+public record StartCheck(UnaryOperator<@Nullable String> framework, Duration limit) {
+    public static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private static final int MOST_CHARS = 2_000;
+
+    /**
+     * Returns what would stop a start with this distribution. Blocks.
+     *
+     * @throws IllegalStateException if the check has no verdict
+     */
+    public Optional<String> obstacle(Path distribution) {
+        try {
+            Path report = Files.createTempFile("gregor-check", ".txt");
+            try {
+                int status = run(distribution, report);
+                return status == 0
+                        ? Optional.empty()
+                        : Optional.of(findings(status, new String(Files.readAllBytes(report), UTF_8)));
+            } finally {
+                Files.deleteIfExists(report);
+            }
+        } catch (IOException fault) {
+            throw new IllegalStateException("gregor check cannot run: " + fault, fault);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the node stops", stopped);
+        }
+    }
+
+    private int run(Path distribution, Path report) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(
+                "bash",
+                distribution.resolve("bin/gregor").toString(),
+                "check",
+                String.valueOf(framework.apply("gregor.config.file")),
+                "--home=" + framework.apply("gregor.home")));
+        for (int i = 0; framework.apply("gregor.override." + i) != null; i++) {
+            words.add("--override=" + framework.apply("gregor.override." + i));
+        }
+        ProcessBuilder builder =
+                new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(report.toFile());
+        // The node's options must not make the check take a second heap of that size.
+        builder.environment().merge("_JAVA_OPTIONS", "-Xms16m", (given, small) -> given + " " + small);
+        Process check = builder.start();
+        try {
+            if (!check.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IllegalStateException("gregor check has not ended after seconds=" + limit.toSeconds());
+            }
+            return check.exitValue();
+        } finally {
+            check.destroyForcibly();
+        }
+    }
+
+    /** Takes the report's first section, or the line about a file that cannot be read. The JVM's lines may show secrets. */
+    private static String findings(int status, String report) {
+        String section = report.lines()
+                .dropWhile(line -> !line.startsWith("Stops the start"))
+                .skip(1)
+                .takeWhile(line -> !line.isBlank())
+                .map(line -> (" " + line.strip()).replaceFirst("^ (\\*|->) ", "; "))
+                .collect(Collectors.joining());
+        String text = section.isEmpty()
+                ? report.lines()
+                        .filter(line -> line.startsWith("gregor check: "))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalStateException(
+                                "gregor check has ended with status=" + status + " and no verdict"))
+                : section.replaceFirst("^; ", "");
+        return text.length() > MOST_CHARS ? text.substring(0, MOST_CHARS) + "..." : text;
+    }
+}
