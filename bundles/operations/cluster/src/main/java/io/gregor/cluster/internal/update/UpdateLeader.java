@@ -10,6 +10,7 @@ import io.gregor.internal.rollout.ClusterUpdates.Result;
 import io.gregor.internal.rollout.RolloutTerms;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -55,8 +56,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         if (!plan.byRestart()) {
             return noted(plan, new LiveUpdate(calls, plan, progress, survey.dryRuns).run());
         }
-        List<Integer> turns = plan.members().leaderLast(plan.needed());
-        return roll(new Position(plan, turns, "", "", calls.host().time().milliseconds(), null));
+        return roll(Position.first(plan, calls.host().time().milliseconds()));
     }
 
     /** Goes on with the restarts in the file. */
@@ -87,14 +87,15 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         return noted(position.plan(), restart.unstage(result));
     }
 
+    /** Returns whether the operator must confirm. Older nodes need no confirmation, since every upgrade has them. */
     private boolean warn(ClusterPlan plan) {
         boolean hasWarnings = false;
         for (int node : plan.needed()) {
-            for (String warning : calls.send(node, new RestartCall(RestartCall.Action.WARNINGS, "", ""))
-                    .notes()) {
-                progress.say(node, "warning: " + warning);
-                hasWarnings = true;
-            }
+            boolean isChecked = calls.requireStart(node, plan.order(), progress);
+            RestartCall.State state = calls.send(node, RestartCall.WARNINGS);
+            progress.warn(node, state.notes());
+            progress.warn(node, Objects.requireNonNullElse(state.unchecked(), List.of()));
+            hasWarnings |= !isChecked || !state.notes().isEmpty();
         }
         return hasWarnings;
     }
