@@ -94,7 +94,7 @@ final class ActiveMoves {
         long bytes = Move.bytes(fitting);
         // A throttle lets the bytes of some seconds pass at once, and each change of it costs more than a small move.
         boolean isThrottled = bytes > cluster.settings().bytesPerSecond()
-                || (bytes > 0 && !throttles.ownRates().equals(Throttles.RATES));
+                || (bytes > 0 && fitting.stream().anyMatch(throttles::hasRateOfOperator));
         List<Step> steps = fitting.stream()
                 .map(move -> Step.of(move, isThrottled ? throttles.missing(move) : List.of()))
                 .toList();

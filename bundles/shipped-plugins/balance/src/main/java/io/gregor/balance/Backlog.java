@@ -40,6 +40,11 @@ final class Backlog {
     /** While nothing else changes, the plugin spends at most one part in this many of its time on planning. */
     private static final int PLANNING_SHARE = 5;
 
+    /** The fewer replicas a partition has left, the sooner it moves. */
+    private static final Comparator<Move> URGENT_FIRST = Comparator.<Move, Boolean>comparing(move -> !move.isUrgent())
+            .thenComparing(move -> !move.isRequired())
+            .thenComparingInt(move -> move.partition().isUnderReplicated() ? move.partition().isr().size() : Integer.MAX_VALUE);
+
     /** What a plan takes for granted. Any change of it calls for a new plan, and for new attempts. */
     private record Situation(
             Set<Integer> leaving,
@@ -123,15 +128,9 @@ final class Backlog {
         held.clear();
         held.addAll(moves);
         Collections.shuffle(held, new Random(cluster.nowMs())); // all brokers give and take from the start
-        held.sort(Comparator.comparingInt(Backlog::rank));
         reviewDueMs = Long.MIN_VALUE;
         review();
         ready.removeIf(move -> plans >= MAX_PLANS && !move.isRequired());
-    }
-
-    /** The fewer replicas a partition has left, the sooner it gets new ones. */
-    private static int rank(Move move) {
-        return move.isUrgent() ? move.partition().isr().size() : Integer.MAX_VALUE - (move.isRequired() ? 1 : 0);
     }
 
     /** Now and then, releases the moves whose obstacle is gone. */
@@ -147,7 +146,7 @@ final class Backlog {
         List<Move> released = waiting.stream().filter(gate::admits).toList();
         if (!released.isEmpty()) {
             List<Move> all = Stream.concat(ready.stream(), released.stream())
-                    .sorted(Comparator.comparingInt(Backlog::rank))
+                    .sorted(URGENT_FIRST)
                     .toList();
             ready.clear();
             ready.addAll(all);

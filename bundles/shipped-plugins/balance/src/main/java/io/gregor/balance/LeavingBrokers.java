@@ -8,6 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class LeavingBrokers {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.balance.MarkedBrokers");
     private static final String EMPTIED = "emptied-";
+
+    /** A node that runs fetches the metadata log within this time, also from a new controller. */
+    private static final long FETCH_MS = 3_000;
 
     /** A host that gives no answer for this long is taken to be gone. */
     private static final long SILENT_MS = 30_000;
@@ -104,11 +110,27 @@ final class LeavingBrokers {
     private boolean hasStopped(int id) {
         ClusterHealth.Probe ports = Cluster.get(cluster.health.probe(id).toCompletableFuture());
         long nowMs = cluster.nowMs();
+        if (isFetchingMetadata(id)) {
+            absences.remove(id);
+            return false;
+        }
         Absence absence = absences.computeIfAbsent(id, first -> new Absence(nowMs, nowMs + SILENT_MS));
         if (ports == ClusterHealth.Probe.ACCEPT && nowMs - absence.sinceMs >= CLOSING_MS) {
             absences.put(id, new Absence(absence.sinceMs, nowMs + FROZEN_MS));
         }
-        return ports == ClusterHealth.Probe.REFUSE
-                || (ports == ClusterHealth.Probe.SILENT && nowMs >= absence.goneAtMs);
+        return switch (ports) {
+            case REFUSE -> nowMs - absence.sinceMs >= FETCH_MS;
+            case SILENT -> nowMs >= absence.goneAtMs;
+            case ACCEPT -> false;
+        };
+    }
+
+    /** A starting broker does so before it registers, and long before it opens its ports. The times are the controller's. */
+    private boolean isFetchingMetadata(int id) {
+        var options = new DescribeMetadataQuorumOptions().timeoutMs(AdminCalls.TIMEOUT_MS);
+        QuorumInfo quorum = Cluster.get(cluster.admin.admin().describeMetadataQuorum(options).quorumInfo());
+        long latestMs = quorum.voters().stream().mapToLong(one -> one.lastFetchTimestamp().orElse(0)).max().orElse(0);
+        return Stream.concat(quorum.voters().stream(), quorum.observers().stream())
+                .anyMatch(one -> one.replicaId() == id && latestMs - one.lastFetchTimestamp().orElse(0) < FETCH_MS);
     }
 }

@@ -183,13 +183,18 @@ public final class OrderCommands implements CommandProvider {
     public String restore(CommandCall call) {
         Set<Integer> ids = BalanceSettings.ids(call.arguments());
         BalanceSettings settings = cluster.settings();
+        if (Collections.disjoint(ids, settings.leaving()) && Collections.disjoint(ids, settings.demoted())) {
+            return "brokers=" + ids + " are neither leaving nor demoted, so nothing was changed";
+        }
         Map<String, @Nullable String> values = settings.released(ids);
         if (!settings.isOrdered(Goal.Kind.DECOMMISSION) || Collections.disjoint(ids, settings.leaving())) {
             return call.changeCluster(values);
         }
-        // Or else it would end as done, and a script that waits for it would take the broker for empty.
-        values.put(BalanceSettings.ORDER, null);
-        return call.changeCluster(values) + "; the decommission in progress is cancelled";
+        // The same order would end as done, and a script that waits for it would take these brokers for empty.
+        List<Integer> others = settings.leaving().stream().filter(cluster.occupied()::contains).filter(id -> !ids.contains(id)).toList();
+        values.put(BalanceSettings.ORDER, others.isEmpty() ? null : OrderText.of(Goal.of(Goal.Kind.DECOMMISSION)));
+        return call.changeCluster(values) + "; the decommission in progress is cancelled"
+                + (others.isEmpty() ? "" : ", and a new one empties brokers=" + others);
     }
 
     @ShellCommand(

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -25,10 +26,12 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
@@ -62,10 +65,9 @@ final class ModelAdmin implements InvocationHandler {
         this.model = model;
     }
 
-    /** Kafka's results have no public constructors. */
     @Override
     @SuppressWarnings("unchecked")
-    public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
+    public Object invoke(Object proxy, Method method, Object[] arguments) {
         fate = beforeCall.get();
         hasTimedOut = false;
         Object answer =
@@ -86,17 +88,34 @@ final class ModelAdmin implements InvocationHandler {
                         change(() -> model.partitions()
                                 .filter(one -> ((Set<?>) arguments[1]).contains(one.name))
                                 .forEach(ModelPartition::electPreferred));
-                    case "unregisterBroker" -> change(() -> unregister((Integer) arguments[0]));
+                    case "describeMetadataQuorum" -> attempt(this::quorum);
+case "unregisterBroker" -> change(() -> unregister((Integer) arguments[0]));
                     default -> throw Fake.unexpected(method.getName());
                 };
         if (hasTimedOut) {
             model.sleep(((AbstractOptions<?>) arguments[arguments.length - 1]).timeoutMs());
         }
         afterCall.run();
-        Constructor<?> result =
-                method.getReturnType().getDeclaredConstructor(answer instanceof Map ? Map.class : KafkaFuture.class);
-        result.setAccessible(true);
-        return result.newInstance(answer);
+        return create(method.getReturnType(), answer);
+    }
+
+    /** Kafka's results have no public constructors. */
+    private static Object create(Class<?> type, Object... arguments) {
+        Constructor<?> fitting = Stream.of(type.getDeclaredConstructors()).filter(one -> one.getParameterCount() == arguments.length).findFirst().orElseThrow();
+        try {
+            fitting.setAccessible(true);
+            return fitting.newInstance(arguments);
+        } catch (ReflectiveOperationException changed) {
+            throw new AssertionError(changed);
+        }
+    }
+
+    private Object quorum() {
+        OptionalLong now = OptionalLong.of(model.milliseconds());
+        Function<Integer, Object> fetching = id -> create(QuorumInfo.ReplicaState.class, id, Uuid.ZERO_UUID, 0L, now, now);
+        List<Object> observers = model.brokers.values().stream()
+                .filter(one -> !one.isFenced() || one.life == ModelBroker.Life.STARTING).map(one -> fetching.apply(one.id)).toList();
+        return create(QuorumInfo.class, 0, 0L, 0L, List.of(fetching.apply(0)), observers, Map.of());
     }
 
     private <K> Map<K, KafkaFuture<?>> ask(Collection<K> keys, Function<K, ?> answer) {

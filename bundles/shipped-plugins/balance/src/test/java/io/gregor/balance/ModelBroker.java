@@ -13,6 +13,8 @@ import org.apache.kafka.common.Uuid;
 /** A broker of the simulation. Owned by the test's thread. */
 final class ModelBroker {
     enum Life {
+        /** It is registered and fenced, and has not opened its ports. */
+        STARTING,
         RUNNING,
         /** It sends heartbeats, and answers nothing else. */
         HANGING,
@@ -45,7 +47,7 @@ final class ModelBroker {
     }
 
     boolean isFenced() {
-        return life == Life.FROZEN || life == Life.STOPPED;
+        return life != Life.RUNNING && life != Life.HANGING;
     }
 
     boolean runs() {

@@ -157,7 +157,7 @@ final class ModelCluster implements Time, ClusterMetadata, ClusterHealth, NodeSe
     @Override
     public CompletionStage<Probe> probe(int brokerId) {
         return CompletableFuture.completedFuture(
-                brokers.get(brokerId).life == ModelBroker.Life.STOPPED ? Probe.REFUSE : Probe.ACCEPT);
+                Set.of(ModelBroker.Life.STOPPED, ModelBroker.Life.STARTING).contains(brokers.get(brokerId).life) ? Probe.REFUSE : Probe.ACCEPT);
     }
 
     @Override

@@ -221,6 +221,10 @@ class OrdersTest {
         assertThat(broker(3).isRegistered).isTrue();
         model.isUpdating = false;
         simulation.await(() -> !broker(3).isRegistered);
+        broker(3).isRegistered = true;
+        broker(3).life = Life.STARTING;
+        simulation.run(5 * MINUTE_MS);
+        assertThat(broker(3).isRegistered).isTrue();
         broker(3).start();
         simulation.loseLease();
         simulation.run(MINUTE_MS);
@@ -255,6 +259,29 @@ class OrdersTest {
         assertThat(simulation.awaitEnd()).startsWith("decommission cancelled");
         assertThat(one.replicas).containsExactly(3);
         assertThat(broker(3).settings).containsEntry(Cordons.KEY, "/data/1");
+    }
+
+    @Test
+    void theRestoreOfOneBrokerLetsTheRepairOfAnotherGoOn() {
+        ModelPartition one = topic("payments", 1, 900 * MB, 1, 2).get(0);
+        broker(2).life = Life.STOPPED;
+        orders.decommission(simulation.call("2", "3"));
+        simulation.await(one::isReassigning);
+
+        orders.restore(simulation.call("3"));
+
+        assertThat(simulation.awaitEnd()).contains("brokers=[2] are empty");
+        assertThat(orders.restore(simulation.call("9"))).contains("nothing was changed");
+    }
+
+    @Test
+    void aRateOnOneBrokerAlsoAppliesToSmallMoves() {
+        topic("small", 1, 10 * MB, 1, 2, 3);
+        broker(4).settings.put(RATE, "1000");
+
+        orders.replicas(simulation.call("small", "4"));
+
+        simulation.await(() -> model.throttles().contains("small=0:4"));
     }
 
     @Test

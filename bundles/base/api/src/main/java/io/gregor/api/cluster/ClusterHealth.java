@@ -17,7 +17,7 @@ public interface ClusterHealth {
 
     /**
      * Connects to a broker's registered addresses, and sends nothing. That tells a fenced broker that has stopped from one
-     * that is frozen or still starting. Does not block.
+     * that is frozen. Does not block.
      *
      * @param brokerId its {@code node.id}
      * @return completes within 250 ms after the names are resolved; never fails
@@ -30,7 +30,7 @@ public interface ClusterHealth {
     enum Probe {
         /** None answers: the host is down or cut off, or the broker is not registered. */
         SILENT,
-        /** The host refuses it, so the process has ended. */
+        /** The host refuses it, so the process has ended, or is still starting. */
         REFUSE,
         /** One accepts it, so the process exists. */
         ACCEPT
