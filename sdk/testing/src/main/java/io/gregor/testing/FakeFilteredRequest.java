@@ -1,16 +1,22 @@
 package io.gregor.testing;
 
 import io.gregor.api.FilteredRequest;
+import io.gregor.shared.messages.TopicFields;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /** A request for unit tests of filters. It records what the filter does with it. Owned by the test's thread. */
 public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> implements FilteredRequest {
     private final int sizeBytes;
+    private final Map<String, ApiError> refusedTopics = new TreeMap<>();
     private @Nullable Object answer;
     private @Nullable Errors refusal;
     private boolean isDisconnected;
@@ -24,11 +30,12 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
 
     /** Creates a request of one of Kafka's own APIs, from an anonymous client on the listener PLAINTEXT. */
     public FakeFilteredRequest(AbstractRequest body) {
-        this(
-                FakeRequest.context(body.apiKey(), body.version(), "PLAINTEXT"),
-                body,
-                null,
-                body.serialize().buffer().remaining());
+        this(FakeRequest.context(body.apiKey(), body.version(), "PLAINTEXT"), body);
+    }
+
+    /** Creates a request of one of Kafka's own APIs, from the client of this context. */
+    public FakeFilteredRequest(RequestContext context, AbstractRequest body) {
+        this(context, body, null, body.serialize().buffer().remaining());
     }
 
     /** Creates a request with a new API key. Its body is the bytes from position to limit. */
@@ -40,7 +47,7 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
     /** Whether the filter let the request pass unchanged. */
     public boolean hasPassed() {
         suspension.checkEnded();
-        return !isReplaced() && answer == null && refusal == null && !isDisconnected;
+        return !isReplaced() && answer == null && refusal == null && !isDisconnected && refusedTopics.isEmpty();
     }
 
     /** Whether the filter has closed the connection. */
@@ -59,6 +66,12 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
     public @Nullable Errors refusal() {
         suspension.checkEnded();
         return refusal;
+    }
+
+    /** The topics that the filter has refused one by one, with their errors and reasons. */
+    public Map<String, ApiError> refusedTopics() {
+        suspension.checkEnded();
+        return Collections.unmodifiableMap(refusedTopics);
     }
 
     /** The object that the filter attached; null if there is none. */
@@ -102,6 +115,12 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
     public void refuse(Errors error, String reason) {
         end();
         refusal = error;
+    }
+
+    @Override
+    public void refuseTopic(String name, Errors error, String reason) {
+        TopicFields.checkRefusal(ownBody().apiKey(), error);
+        refusedTopics.putIfAbsent(name, new ApiError(error, reason));
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.apache.kafka.common.requests.RequestContext;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A request that passes through the filter chain. Owned by the request handler thread that calls the filter, and valid
+ * A request that passes through the filter chain. Owned by the thread that calls the filter, and valid
  * only during that call and its {@linkplain #suspend continuations}.
  *
  * <p>A filter's changes take effect when its call returns. If the call throws or exceeds
@@ -112,6 +112,26 @@ public interface FilteredRequest extends Suspendable {
      * @throws IllegalStateException if the filter has already responded to or refused the request
      */
     void refuse(Errors error, String reason);
+
+    /**
+     * Refuses one topic of the request, and lets the others pass. Later filters and the handler get the request without
+     * it. The node adds the topic's error to the response after this filter has seen that. If the client expects no
+     * response (acks=0), the node appends the other topics' records and then closes the connection.
+     *
+     * <p>It works for Produce, ListOffsets, Metadata, OffsetCommit, TxnOffsetCommit, CreateTopics, CreatePartitions,
+     * DeleteTopics, DeleteRecords, AlterConfigs and IncrementalAlterConfigs. The first refusal of a topic counts, and none
+     * does if the filter also responds to the whole request.
+     *
+     * @param name as {@link #body} has it, so the empty name stands for unknown ids; a name that the request lacks is ignored
+     * @param error the error, such as {@code POLICY_VIOLATION}; not {@code NONE}
+     * @param reason sent to the client if the response has a field for an error message
+     * @throws IllegalArgumentException if the error is {@code NONE}
+     * @throws IllegalStateException for any other API; call {@link #refuse} there
+     * @throws UnsupportedOperationException in a wrapper that was written before version 1.3 of this package
+     */
+    default void refuseTopic(String name, Errors error, String reason) {
+        throw new UnsupportedOperationException("class=" + getClass().getName() + " must implement refuseTopic");
+    }
 
     /**
      * Closes the connection without a response. Later filters and the handler are not called.

@@ -51,8 +51,8 @@ public @interface FiltersApis {
 
     /**
      * The topics that the filter guards. If it fails closed, only these are refused: their partitions in Produce, Fetch
-     * and ShareFetch, with a retriable error, and other requests that name one of them. The filter still sees all
-     * requests of its APIs.
+     * and ShareFetch, with a retriable error, their part of the requests of {@link FilteredRequest#refuseTopic}, and other
+     * requests that name one of them. The filter still sees all requests of its APIs.
      *
      * @return names, or prefixes that end in {@code *}; empty means that every request is refused
      */
@@ -71,6 +71,18 @@ public @interface FiltersApis {
      * @return {@code open} or {@code closed}; any other value is invalid and is treated as {@code closed}
      */
     String filter_fails() default "open";
+
+    /**
+     * A promise that the filter never blocks, and needs only microseconds for a small request or its response. A network
+     * thread may then call it and the handler, which saves a change of threads. That thread's other connections wait
+     * meanwhile. The filter may ask the authorizer, because no network thread calls it while that could block.
+     *
+     * <p>The filter may suspend. It must take the records of a Produce request from {@link FilteredRequest#body} again
+     * afterwards, because the thread reuses their bytes for other clients as soon as the call returns.
+     *
+     * @return true if the filter keeps this promise
+     */
+    boolean filter_brief() default false;
 
     /**
      * The time budget of one call. A slower call is recorded as a fault, but its result is applied.

@@ -11,7 +11,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * authorization; a {@link io.gregor.api.records.RecordFilter} runs after it.
  *
  * <p>Request handler threads call both methods, concurrently for different requests. A call may block within its
- * budget, but should {@linkplain Suspendable#suspend suspend} instead.
+ * budget, but should {@linkplain Suspendable#suspend suspend} instead. Network threads also call a
+ * {@linkplain FiltersApis#filter_brief brief} filter, which must not block.
  * A call that throws, is too slow or allocates too much is a fault, and too many faults disable the filter.
  * {@link FiltersApis#filter_fails} declares what then happens to requests. The node contains these faults, but it is
  * not a sandbox: the filter runs in the node's process.

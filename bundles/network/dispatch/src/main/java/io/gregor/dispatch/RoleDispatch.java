@@ -8,12 +8,14 @@ import io.gregor.dispatch.internal.RoleDispatchView;
 import io.gregor.dispatch.internal.RoleParts;
 import io.gregor.dispatch.internal.ServiceObjects;
 import io.gregor.dispatch.internal.filter.BoundFilter;
+import io.gregor.dispatch.internal.filter.FilterGuards;
 import io.gregor.dispatch.internal.filter.FilterKind;
 import io.gregor.dispatch.internal.handler.BoundHandler;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.RequestRouter;
 import io.gregor.internal.dispatch.ServedApis;
+import io.gregor.internal.dispatch.TopicGuards;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Overlap;
 import io.gregor.internal.metadata.ServedMetadata;
@@ -61,6 +63,9 @@ public final class RoleDispatch implements SynchronousBundleListener {
     private final RoleParts parts;
     private final ServiceRegistrations services;
 
+    /** They stay for as long as this dispatch serves, so that an update refuses no plugin's reader. */
+    private final ServiceRegistrations lastingServices;
+
     /** During an update, this dispatch serves on after it has stopped, with the services that it had. */
     private volatile Overlap overlap = Overlap.NONE;
 
@@ -80,6 +85,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
         Bundle system = bundles.getBundle(Constants.SYSTEM_BUNDLE_ID);
         role = Role.of(properties);
         BundleContext lasting = handover.lasting();
+        lastingServices = new ServiceRegistrations(lasting);
         parts = RoleParts.of(
                 new RoleContext(role, config, handlers.threads()),
                 new ServiceObjects(new ServiceSource(lasting), new FilterSource(lasting)),
@@ -97,6 +103,9 @@ public final class RoleDispatch implements SynchronousBundleListener {
     @Activate
     void activate(Map<String, Object> properties) {
         parts.registry().resume();
+        if (role == Role.BROKER) {
+            lastingServices.add(TopicGuards.class, new FilterGuards(parts.filters()), Map.of());
+        }
         services.add(ServingBundles.class, parts.bundles(), properties);
         services.add(NodeReconfigurable.class, parts.settings(), properties);
         services.add(DispatchView.class, new RoleDispatchView(parts), properties);
@@ -125,6 +134,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
         context.removeBundleListener(this);
         parts.removeBeans();
         overlap.atEnd(() -> {
+            lastingServices.close();
             parts.close(handover::isNodeRunning);
             parts.registry().suspend();
         });

@@ -1,27 +1,15 @@
 package io.gregor.services;
 
-import io.gregor.api.FiltersApis;
-import io.gregor.api.RequestFilter;
 import io.gregor.api.cluster.Clients;
-import io.gregor.api.records.FetchedRecords;
-import io.gregor.api.records.RecordFilter;
-import io.gregor.api.records.WrittenRecords;
 import io.gregor.internal.dispatch.Authorization;
-import io.gregor.internal.node.Role;
+import io.gregor.internal.dispatch.TopicGuards;
 import io.gregor.internal.quota.ClientQuotas;
-import io.gregor.rules.Names;
 import io.gregor.services.internal.Guards;
-import io.gregor.shared.services.PropertyValues;
-import io.gregor.shared.topics.PluginTopicConfigs;
-import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -29,6 +17,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
@@ -40,15 +29,14 @@ import org.osgi.framework.ServiceReference;
  */
 final class CallerRules implements Clients, Guards {
     private static final Duration MAX_THROTTLE = Duration.ofSeconds(30);
-    private static final String FILTER_NAME = "filter.name";
+    private static final String UNKNOWN_FILTER = "(unknown while dispatch is stopped)";
 
     private final BundleContext context;
-    private final Function<String, Set<String>> topicKeys;
+    private final Supplier<MetadataImage> image;
 
-    /** The function returns the keys that plugins have on a topic. */
-    CallerRules(BundleContext context, Function<String, Set<String>> topicKeys) {
+    CallerRules(BundleContext context, Supplier<MetadataImage> image) {
         this.context = context;
-        this.topicKeys = topicKeys;
+        this.image = image;
     }
 
     @Override
@@ -111,66 +99,22 @@ final class CallerRules implements Clients, Guards {
 
     @Override
     public Optional<String> filter(@Nullable RequestContext caller, AclOperation operation, String topic) {
-        Set<String> named = PluginTopicConfigs.filterNames(topicKeys.apply(topic));
-        Set<String> missing = new TreeSet<>(named);
-        for (ServiceReference<RecordFilter> filter : find(RecordFilter.class).toList()) {
-            String name = String.join(",", texts(filter, FILTER_NAME));
-            missing.remove(name);
-            if ((named.contains(name) || names(filter, topic))
-                    && with(filter, service -> sees(service, operation)).orElse(true)) {
-                return Optional.of(name);
-            }
-        }
-        return missing.stream().findFirst().or(() -> requestFilter(caller, operation, topic));
+        return askDispatch(guards -> guards.recordFilter(image.get(), api(operation), topic))
+                .or(() -> requestFilter(caller, operation, topic));
     }
 
     @Override
     public Optional<String> requestFilter(@Nullable RequestContext caller, AclOperation operation, String topic) {
-        return find(RequestFilter.class)
-                .filter(filter -> guards(filter, api(operation), topic) && (caller == null || judges(filter, caller)))
-                .map(filter -> String.valueOf(Objects.requireNonNullElse(
-                        filter.getProperty("component.name"), filter.getProperty("service.id"))))
-                .findFirst();
+        return askDispatch(
+                guards -> guards.requestFilter(caller == null ? null : caller.principal, api(operation), topic));
     }
 
-    private static boolean sees(RecordFilter filter, AclOperation operation) {
-        try {
-            Method method = operation == AclOperation.WRITE
-                    ? filter.getClass().getMethod("filterWrite", WrittenRecords.class)
-                    : filter.getClass().getMethod("filterRead", FetchedRecords.class);
-            return method.getDeclaringClass() != RecordFilter.class;
-        } catch (NoSuchMethodException | LinkageError unknown) {
-            return true;
-        }
-    }
-
-    private static boolean guards(ServiceReference<?> filter, ApiKeys api, String topic) {
-        List<String> keys = texts(filter, "api.key");
-        return !admits(filter, "filter.fails", "open")
-                && (keys.contains(Short.toString(api.id)) || keys.contains(Integer.toString(FiltersApis.ALL_APIS)))
-                && admits(filter, Role.PROPERTY, Role.BROKER.property())
-                && (texts(filter, "topic").isEmpty() || names(filter, topic));
-    }
-
-    /** The listener does not count: the caller may use another one for this API than for reading. */
-    private static boolean judges(ServiceReference<?> filter, RequestContext caller) {
-        return admits(filter, "principal", caller.principal.getPrincipalType() + ":" + caller.principal.getName());
-    }
-
-    private static boolean admits(ServiceReference<?> filter, String property, String value) {
-        List<String> values = texts(filter, property);
-        return values.isEmpty() || values.contains(value);
-    }
-
-    private static boolean names(ServiceReference<?> filter, String topic) {
-        return Names.ofFilteredTopics(texts(filter, "topic")).has(topic);
-    }
-
-    private static List<String> texts(ServiceReference<?> service, String property) {
-        return PropertyValues.of(service.getProperty(property))
-                .map(value -> value.toString().strip())
-                .filter(text -> !text.isEmpty())
-                .toList();
+    /** Without an answer, every topic counts as guarded. */
+    private Optional<String> askDispatch(Function<TopicGuards, Optional<String>> question) {
+        return find(TopicGuards.class)
+                .flatMap(found -> with(found, question).stream())
+                .reduce((one, other) -> one.or(() -> other))
+                .orElse(Optional.of(UNKNOWN_FILTER));
     }
 
     private <S> Stream<ServiceReference<S>> find(Class<S> type) {
@@ -181,13 +125,13 @@ final class CallerRules implements Clients, Guards {
         }
     }
 
-    private <S> Optional<Boolean> with(ServiceReference<S> reference, Predicate<S> call) {
+    private <S, R> Optional<R> with(ServiceReference<S> reference, Function<S, R> call) {
         S service = context.getService(reference);
         if (service == null) {
             return Optional.empty();
         }
         try {
-            return Optional.of(call.test(service));
+            return Optional.of(call.apply(service));
         } finally {
             context.ungetService(reference);
         }

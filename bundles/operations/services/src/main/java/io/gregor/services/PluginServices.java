@@ -20,7 +20,6 @@ import io.gregor.services.internal.ClusterClient;
 import io.gregor.services.internal.ImageMetadata;
 import io.gregor.services.internal.OwnNode;
 import io.gregor.shared.keys.InternalTopic;
-import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.Map;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -62,8 +61,7 @@ public final class PluginServices implements OwnNode {
         slot = handover.slot(ServicesState.class);
         lasting = handover.services("services");
         state = slot.left().orElseGet(ClusterClient::newState);
-        rules = new CallerRules(handover.lasting(), topic -> PluginTopicConfigs.of(image(), topic)
-                .keySet());
+        rules = new CallerRules(handover.lasting(), this::image);
         client = new ClusterClient(this, rules, state);
     }
 

@@ -3,10 +3,8 @@ package io.gregor.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.api.RequestFilter;
-import io.gregor.api.records.RecordFilter;
-import io.gregor.api.records.WrittenRecords;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.dispatch.TopicGuards;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeReference;
@@ -16,23 +14,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.image.MetadataImage;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 
 class CallerRulesTest {
     private static final RequestContext CALLER = FakeRequest.context(10_000, 0, "PLAINTEXT");
-    private static final RecordFilter ON_WRITE = new RecordFilter() {
-        @Override
-        public void filterWrite(WrittenRecords records) {}
-    };
 
     private final Map<ServiceReference<?>, Object> services = new HashMap<>();
     private final CallerRules rules = new CallerRules(
@@ -44,7 +37,7 @@ class CallerRulesTest {
                 case "getService" -> services.get(arguments[0]);
                 default -> true;
             }),
-            topic -> topic.equals("guarded") ? Set.of("filter.check.mode") : Set.of("plugin.check.note"));
+            () -> MetadataImage.EMPTY);
 
     @Test
     void nothingIsAllowedBeforeThereIsAuthorization() {
@@ -68,43 +61,20 @@ class CallerRulesTest {
     }
 
     @Test
-    void filterThatThisNodeLacksGuardsBothDirections() {
-        assertThat(rules.filter(CALLER, AclOperation.READ, "guarded")).contains("check");
-        assertThat(rules.filter(CALLER, AclOperation.WRITE, "guarded")).contains("check");
+    void everyTopicIsGuardedWhileDispatchIsAbsent() {
+        assertThat(rules.filter(CALLER, AclOperation.READ, "t")).isPresent();
+        assertThatThrownBy(() -> rules.requireUnfiltered(CALLER, AclOperation.READ, "t"))
+                .hasMessageContaining("dispatch is stopped");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "WRITE,guarded,true",
-        "WRITE,orders-eu,true",
-        "WRITE,one,true",
-        "WRITE,one-more,false",
-        "READ,guarded,false"
-    })
-    void recordFilterGuardsItsTopicsInItsDirection(AclOperation operation, String topic, boolean isGuarded) {
-        add(ON_WRITE, Map.of("filter.name", "check", "topic", new String[] {"orders*", "one"}));
+    @Test
+    void guardOfEitherDispatchCountsDuringAnUpdate() {
+        add(Fake.of(TopicGuards.class, (proxy, method, arguments) -> Optional.empty()), Map.of());
+        assertThat(rules.filter(CALLER, AclOperation.READ, "t")).isEmpty();
 
-        assertThat(rules.filter(CALLER, operation, topic).isPresent()).isEqualTo(isGuarded);
-    }
+        add(Fake.of(TopicGuards.class, Map.of("recordFilter", Optional.of("mask"))), Map.of());
 
-    @ParameterizedTest
-    @CsvSource({
-        "api.key,1,true",
-        "api.key,-1,true",
-        "api.key,0,false",
-        "filter.fails,open,false",
-        "topic,t*,true",
-        "topic,other,false",
-        "principal,User:ANONYMOUS,true",
-        "principal,User:bob,false",
-        "role,controller,false"
-    })
-    void requestFilterGuardsIfItFailsClosed(String key, String value, boolean isGuarded) {
-        Map<String, Object> properties = new HashMap<>(Map.of("api.key", new int[] {1}, "filter.fails", "closed"));
-        properties.put(key, value);
-        add(Fake.of(RequestFilter.class, Map.of()), properties);
-
-        assertThat(rules.filter(CALLER, AclOperation.READ, "t").isPresent()).isEqualTo(isGuarded);
+        assertThat(rules.filter(CALLER, AclOperation.READ, "t")).contains("mask");
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class RequestIntake implements FrameIntake {
     }
 
     /** Sets {@code gregor.inline.request.max.us}. Any thread. */
-    void inlineMaxUs(int next) {
+    public void inlineMaxUs(int next) {
         inlineMaxUs = next;
     }
 

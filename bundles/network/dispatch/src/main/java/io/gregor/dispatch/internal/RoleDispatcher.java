@@ -83,18 +83,39 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     }
 
     /**
-     * Calls the handler of this table on the calling processor. Returns false, without having touched the request, if
+     * Calls the filters and the handler of this table on the calling processor. Returns false, without having touched the request, if
      * the table has been replaced.
      */
     boolean serveInline(DispatchedRequest request, ApiTable table, ServedApi api) {
         BoundHandler bound = Objects.requireNonNull(api.handler());
         request.begin(OF_PROCESSOR.get());
         request.response().markInline();
-        boolean isServed = bound.gate().enter() && serveIn(bound, request, table, 0);
+        FilterChain filters = api.filters();
+        boolean isServed = filters == null
+                ? bound.gate().enter() && serveIn(bound, request, table, 0)
+                : filterInline(filters, bound, request, table);
         if (isServed) {
             request.end();
         }
         return isServed;
+    }
+
+    /** The handler has agreed to run inline only for the body as it came, so a handler thread gets a changed one. */
+    private boolean filterInline(FilterChain filters, BoundHandler bound, DispatchedRequest request, ApiTable table) {
+        if (registry.table() != table) {
+            return false;
+        }
+        AbstractRequest received = request.parsedBody();
+        if (filters.passes(request)) {
+            boolean isHandled =
+                    request.parsedBody() == received && bound.gate().enter() && serveIn(bound, request, table, nowNs());
+            leaveFilters(request);
+            if (!isHandled) {
+                request.response().endInline();
+                request.later(() -> handle(request));
+            }
+        }
+        return true;
     }
 
     private static void leaveFilters(DispatchedRequest request) {

@@ -42,6 +42,9 @@ final class FilterCall implements Suspendable {
         /** The call hangs, so another thread must end the request. Watchdog thread. */
         void lost(FilterCall call);
 
+        /** A wait is about to begin, after which another thread may have the request. */
+        default void beforeWait() {}
+
         /** The heap that stays in use during a wait. */
         long heldBytes();
     }
@@ -131,6 +134,7 @@ final class FilterCall implements Suspendable {
         if (leftNs <= 0) {
             return unanswered(awaited);
         }
+        owner.beforeWait();
         heldBytes = owner.heldBytes();
         filter.beginWait();
         if (registry.waits().add(this, awaited.result(), nowNs + leftNs, heldBytes)) {

@@ -39,6 +39,16 @@ public final class FilterChain {
         return List.of(stages).stream().map(stage -> stage.filter().name()).toList();
     }
 
+    /** Whether a processor may run all filters. One on trial has yet to show that it keeps its promise. */
+    public boolean isBrief() {
+        for (Stage stage : stages) {
+            if (!stage.filter().isBrief() || stage.filter().isOnTrial()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     int size() {
         return stages.length;
     }
@@ -49,7 +59,7 @@ public final class FilterChain {
         return stages[at].covers(context) ? stages[at].filter() : null;
     }
 
-    /** Runs the filters on a request. Returns false if one responded, refused or waits. Handler thread; never throws. */
+    /** Runs the filters on a request. Returns false if one responded, refused or waits. Never throws. */
     public boolean passes(DispatchedRequest request) {
         for (Stage stage : stages) {
             if (stage.covers(request.context())) {

@@ -8,14 +8,16 @@ import io.gregor.dispatch.internal.request.ResponseFilters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one request and its response through the request filters. Handed from handler thread to handler thread with the
- * request. If a thread hangs in a filter, the watchdog takes the execution over.
+ * Runs one request and its response through the request filters. Handed from thread to thread with the
+ * request; a processor runs only brief filters. If a thread hangs in a filter, the watchdog takes the execution over.
  */
 final class FilterExecution implements ResponseFilters, FilterCall.Owner {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.FilterPass");
@@ -36,8 +38,10 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
     private enum Turn {
         NONE,
         SEES,
-        /** It has failed closed, but the request named none of its topics. The response may. */
-        CLOSES
+        /** It has failed closed, and the handler got none of its topics. The response may name one. */
+        CLOSES,
+        /** The errors of the attached {@link RefusedTopics} are added. This comes after the filter's other turn. */
+        COMPLETES
     }
 
     private record Passed(BoundFilter filter, Turn turn, @Nullable Object attachment) {}
@@ -53,6 +57,11 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
         worker = Thread.currentThread();
         request.response().filters(this);
         while (chain != null && next < chain.size()) {
+            if (request.response().isInline() && !chain.isBrief()) {
+                request.response().endInline();
+                request.later(this::runWithHandler);
+                return false;
+            }
             BoundFilter filter = chain.covering(next++, request.context());
             if (filter != null && !hasPassed(filter) && !filterRequest(filter)) {
                 return false;
@@ -65,6 +74,12 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
         }
         request.response().filters(null);
         return true;
+    }
+
+    private void runWithHandler() {
+        if (run()) {
+            request.dispatcher().handle(request);
+        }
     }
 
     private boolean hasPassed(BoundFilter filter) {
@@ -113,7 +128,22 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
         passed.set(passed.size() - 1, new Passed(last.filter(), last.turn(), view.attachment()));
         requestView = null;
         PendingResponse response = view.apply(last.filter().settings().isClosed());
-        return response == null || end(response);
+        return response == null ? withoutTopics(view::takeRefusedTopics) : end(response);
+    }
+
+    /** Goes on without the topics that the last filter refuses. A body that cannot be divided is refused as a whole. */
+    private boolean withoutTopics(Supplier<@Nullable RefusedTopics> taking) {
+        RefusedTopics refused;
+        try {
+            refused = taking.get();
+        } catch (RuntimeException malformed) {
+            LOGGER.debug("topics could not be taken out of a request: {}", request, malformed);
+            return end(refusal(last().filter(), Errors.INVALID_REQUEST, "refuses a part of it"));
+        }
+        if (refused != null) {
+            passed.add(passed.size() - 1, new Passed(last().filter(), Turn.COMPLETES, refused));
+        }
+        return true;
     }
 
     private boolean restart() {
@@ -124,18 +154,17 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
 
     /** Skips a filter that cannot do its work, or refuses what it guards if it fails closed. */
     private boolean bypass(BoundFilter filter, Errors error, String why) {
-        Turn turn = Turn.NONE;
-        if (filter.settings().isClosed()) {
-            ClosedTopics closed = closedTopics(filter);
-            if (!closed.leaveToHandler(reason(filter, why))) {
-                if (closed.areInRequest()) {
-                    return end(closed(filter, error, why));
-                }
-                turn = filter.seesResponses() ? Turn.CLOSES : Turn.NONE;
-            }
+        ClosedTopics closed = closedTopics(filter);
+        if (!filter.settings().isClosed() || closed.leaveToHandler(reason(filter, why))) {
+            passed.add(new Passed(filter, Turn.NONE, null));
+            return true;
         }
-        passed.add(new Passed(filter, turn, null));
-        return true;
+        boolean areNamed = closed.areInRequest();
+        if (areNamed && (filter.isOnTrial() || !closed.leaveOthersToServe())) {
+            return end(closed(filter, error, why));
+        }
+        passed.add(new Passed(filter, filter.seesResponses() ? Turn.CLOSES : Turn.NONE, null));
+        return !areNamed || withoutTopics(() -> closed.take(new ApiError(error, reason(filter, why))));
     }
 
     /** Responds instead of the handler. The filters that saw the request see the response. */
@@ -167,9 +196,9 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
     }
 
     private @Nullable PendingResponse filterResponse(Passed one, PendingResponse response) {
-        if (one.turn() == Turn.NONE) {
+        if (one.turn() == Turn.NONE || one.turn() == Turn.COMPLETES) {
             removeLast();
-            return response;
+            return one.attachment() instanceof RefusedTopics refused ? refused.addTo(response) : response;
         }
         if (one.turn() == Turn.SEES && one.filter().inService(request.apiKey()) instanceof RequestFilter object) {
             FilterCall call = new FilterCall(one.filter(), request, registry, this);
@@ -273,8 +302,8 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
         request.later(() -> {
             if (responseView != null) {
                 filterResponse(afterResponse(responseView, call.resume()));
-            } else if (afterRequest(call.resume()) && run()) {
-                request.dispatcher().handle(request);
+            } else if (afterRequest(call.resume())) {
+                runWithHandler();
             }
         });
     }
@@ -287,6 +316,13 @@ final class FilterExecution implements ResponseFilters, FilterCall.Owner {
             }
             filterResponse(refusal(removeLast(), Errors.REQUEST_TIMED_OUT, "did not return"));
         });
+    }
+
+    @Override
+    public void beforeWait() {
+        if (requestView != null) {
+            requestView.endInline();
+        }
     }
 
     @Override

@@ -53,8 +53,8 @@ final class FilterProperties {
     }
 
     private FilterSettings settings() {
+        boolean isBrief = texts(BRIEF).equals(List.of("true"));
         if (kind == FilterKind.RECORDS) {
-            boolean isBrief = texts(BRIEF).equals(List.of("true"));
             return new FilterSettings(
                     kind,
                     name(),
@@ -69,7 +69,7 @@ final class FilterProperties {
         }
         checkRoles();
         return new FilterSettings(
-                kind, "", topics(), false, keys(), texts(LISTENERS), principals(), isClosed(), budget(), mistakes());
+                kind, "", topics(), isBrief, keys(), texts(LISTENERS), principals(), isClosed(), budget(), mistakes());
     }
 
     /** What was invalid in the properties that have been read. */

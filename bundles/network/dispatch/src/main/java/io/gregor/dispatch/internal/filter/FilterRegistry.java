@@ -317,7 +317,7 @@ public final class FilterRegistry {
                 .orElse(null);
     }
 
-    private synchronized List<BoundFilter> bound() {
+    synchronized List<BoundFilter> bound() {
         return List.copyOf(bound);
     }
 

@@ -48,18 +48,17 @@ record FilterSettings(
 
     /** Whether the filter sees requests of this listener and principal. */
     boolean covers(RequestContext context) {
-        return (listeners.isEmpty() || listeners.contains(context.listenerName.value()))
-                && (principals.isEmpty() || hasPrincipal(context.principal));
+        return (listeners.isEmpty() || listeners.contains(context.listenerName.value())) && covers(context.principal);
     }
 
     /** Compares type and name, because a subclass of KafkaPrincipal never equals a plain one. */
-    private boolean hasPrincipal(KafkaPrincipal asking) {
+    boolean covers(KafkaPrincipal asking) {
         for (KafkaPrincipal principal : principals) {
             if (principal.getName().equals(asking.getName())
                     && principal.getPrincipalType().equals(asking.getPrincipalType())) {
                 return true;
             }
         }
-        return false;
+        return principals.isEmpty();
     }
 }

@@ -5,13 +5,18 @@ import io.gregor.api.Suspendable;
 import io.gregor.api.TopicNames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.PendingResponse;
+import io.gregor.dispatch.internal.request.ProducedRecords;
+import io.gregor.shared.messages.TopicFields;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +33,7 @@ final class RequestCall implements FilteredRequest {
     private @Nullable ByteBuffer bytes;
     private @Nullable PendingResponse pending;
     private @Nullable Object attachment;
+    private @Nullable Map<String, ApiError> topicErrors;
 
     RequestCall(DispatchedRequest request, TopicNames topics, Suspendable call) {
         this.call = call;
@@ -104,6 +110,15 @@ final class RequestCall implements FilteredRequest {
     }
 
     @Override
+    public void refuseTopic(String name, Errors error, String reason) {
+        TopicFields.checkRefusal(body(AbstractRequest.class).apiKey(), error);
+        if (topicErrors == null) {
+            topicErrors = new HashMap<>();
+        }
+        topicErrors.putIfAbsent(name, new ApiError(error, reason));
+    }
+
+    @Override
     public void disconnect() {
         end(PendingResponse.closing());
     }
@@ -138,6 +153,23 @@ final class RequestCall implements FilteredRequest {
             request.replaceBodyBytes(bytes);
         }
         return pending;
+    }
+
+    /** Takes the refused topics out of the request, after {@link #apply}. They go by the names that the filter saw. */
+    @Nullable
+    RefusedTopics takeRefusedTopics() {
+        Map<String, ApiError> errors = topicErrors;
+        return errors == null
+                ? null
+                : RefusedTopics.takeFrom(request, body(AbstractRequest.class), (id, name) -> errors.get(name));
+    }
+
+    /** Copies the records that a processor has lent, also those in a replacement that is not applied yet. */
+    void endInline() {
+        if (request.response().isInline()) {
+            ProducedRecords.copy(body);
+            request.response().endInline();
+        }
     }
 
     @Nullable

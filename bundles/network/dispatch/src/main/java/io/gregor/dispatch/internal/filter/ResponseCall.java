@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class ResponseCall implements FilteredResponse {
         }
         AbstractResponse body = response.response(request);
         if (!isNamed) {
-            body = new TopicNaming(topics).named(body);
+            new TopicNaming(topics).addNames(body, request.body(AbstractRequest.class));
             isNamed = true;
         }
         return type.cast(body);

@@ -1,31 +1,22 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.TopicNames;
-import java.util.Collection;
+import io.gregor.shared.messages.TopicFields;
+import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DeleteTopicsRequest;
 import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.requests.OffsetCommitRequest;
-import org.apache.kafka.common.requests.OffsetCommitResponse;
-import org.apache.kafka.common.requests.OffsetFetchRequest;
-import org.apache.kafka.common.requests.OffsetFetchResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
-import org.apache.kafka.common.requests.ProduceResponse;
-import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
-import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * error response would repeat it to a client that may not know it. A filter gets a copy of those requests.
  */
 final class TopicNaming {
-    private static final short PRODUCE_TOPIC_IDS = 13;
     private static final short METADATA_TOPIC_IDS = 12;
+    private static final Set<ApiKeys> SEND_NAMES = EnumSet.of(ApiKeys.METADATA, ApiKeys.DELETE_TOPICS);
+    private static final Set<ApiKeys> ONLY_DESCRIBE = EnumSet.of(ApiKeys.METADATA, ApiKeys.OFFSET_FETCH);
 
     private final TopicNames names;
     private final Set<Uuid> unknown = new HashSet<>();
@@ -53,51 +45,37 @@ final class TopicNaming {
 
     /** Returns the request with names. The name of an unknown id is empty. */
     AbstractRequest named(AbstractRequest request) {
-        if (request instanceof ProduceRequest produce && request.version() >= PRODUCE_TOPIC_IDS) {
-            rekey(produce.data().topicData(), topic -> topic.setName(required(topic.topicId(), topic.name())));
-        } else if (request instanceof FetchRequest fetch) {
-            fetch.data().topics().forEach(topic -> topic.setTopic(required(topic.topicId(), topic.topic())));
-            fetch.data().forgottenTopicsData().forEach(topic -> topic.setTopic(name(topic.topicId(), topic.topic())));
-        } else if (request instanceof OffsetCommitRequest commit) {
-            commit.data().topics().forEach(topic -> topic.setName(required(topic.topicId(), topic.name())));
-        } else if (request instanceof TxnOffsetCommitRequest commit) {
-            commit.data().topics().forEach(topic -> topic.setName(required(topic.topicId(), topic.name())));
-        } else if (request instanceof OffsetFetchRequest offsets) {
-            offsets.data().groups().stream()
-                    .filter(group -> group.topics() != null)
-                    .flatMap(group -> group.topics().stream())
-                    .forEach(topic -> topic.setName(name(topic.topicId(), topic.name())));
-        } else if (request instanceof DeleteTopicsRequest delete
-                && !namelessIds(delete).isEmpty()) {
-            DeleteTopicsRequestData copy = delete.data().duplicate();
-            copy.topics().forEach(topic -> topic.setName(required(topic.topicId(), topic.name())));
-            return new DeleteTopicsRequest.Builder(copy).build(request.version());
-        } else if (request instanceof MetadataRequest metadata && hasIds(metadata)) {
-            MetadataRequestData copy = metadata.data().duplicate();
-            copy.topics().forEach(topic -> topic.setName(name(topic.topicId(), topic.name())));
-            return new MetadataRequest(copy, request.version());
+        TopicFields<?, ?> fields = TopicFields.of(request);
+        if (fields == null) {
+            return request;
         }
-        return request;
+        AbstractRequest named = copyIfNamesAreSent(request);
+        if (named == request && SEND_NAMES.contains(request.apiKey())) {
+            return request;
+        }
+        fields.request().setNames(named.data(), ONLY_DESCRIBE.contains(request.apiKey()) ? this::name : this::required);
+        if (named instanceof FetchRequest fetch) {
+            fetch.data().forgottenTopicsData().forEach(topic -> topic.setTopic(name(topic.topicId(), topic.topic())));
+        }
+        return named;
     }
 
-    /** Returns the same response, with names. */
-    AbstractResponse named(AbstractResponse response) {
-        if (response instanceof ProduceResponse produce
-                && produce.data().responses().stream()
-                        .anyMatch(topic -> topic.name().isEmpty())) {
-            rekey(produce.data().responses(), topic -> topic.setName(kept(topic.topicId(), topic.name())));
-        } else if (response instanceof FetchResponse fetch) {
-            fetch.data().responses().forEach(topic -> topic.setTopic(kept(topic.topicId(), topic.topic())));
-        } else if (response instanceof OffsetCommitResponse commit) {
-            commit.data().topics().forEach(topic -> topic.setName(kept(topic.topicId(), topic.name())));
-        } else if (response instanceof TxnOffsetCommitResponse commit) {
-            commit.data().topics().forEach(topic -> topic.setName(kept(topic.topicId(), topic.name())));
-        } else if (response instanceof OffsetFetchResponse offsets) {
-            offsets.data().groups().stream()
-                    .flatMap(group -> group.topics().stream())
-                    .forEach(topic -> topic.setName(kept(topic.topicId(), topic.name())));
+    private static AbstractRequest copyIfNamesAreSent(AbstractRequest request) {
+        if (request instanceof DeleteTopicsRequest delete
+                && !namelessIds(delete).isEmpty()) {
+            return new DeleteTopicsRequest.Builder(delete.data().duplicate()).build(request.version());
         }
-        return response;
+        return request instanceof MetadataRequest metadata && hasIds(metadata)
+                ? new MetadataRequest(metadata.data().duplicate(), request.version())
+                : request;
+    }
+
+    /** Fills in the names of the response to a request. */
+    void addNames(AbstractResponse response, AbstractRequest request) {
+        TopicFields<?, ?> fields = TopicFields.of(request);
+        if (fields != null && !SEND_NAMES.contains(request.apiKey())) {
+            fields.response().setNames(response.data(), this::kept);
+        }
     }
 
     /** Removes the added names from a filter's replacement, where they would be serialized. */
@@ -151,13 +129,5 @@ final class TopicNaming {
                 .map(DeleteTopicState::topicId)
                 .filter(TopicNaming::isId)
                 .collect(Collectors.toSet());
-    }
-
-    /** The name is part of the hash key of a Produce topic, so each topic leaves its collection while it changes. */
-    private static <T> void rekey(Collection<T> topics, Consumer<T> change) {
-        List<T> all = List.copyOf(topics);
-        all.forEach(topics::remove);
-        all.forEach(change);
-        topics.addAll(all);
     }
 }

@@ -75,9 +75,13 @@ public record ServedApi(
                 && (trial == null || trial.handler().isBrief());
     }
 
-    /** The handler, if a processor may call it. Filters and trials need the handler threads. */
+    /**
+     * The handler, if a processor may call it and the filters. A brief filter may ask the authorizer, and the handler of
+     * ApiVersions is the only one that runs inline even if that could block.
+     */
     public @Nullable InlineHandler inline() {
-        return handler == null || filters != null || trial != null ? null : handler.inline();
+        boolean areFiltersBrief = filters == null || (filters.isBrief() && kafkaApi != ApiKeys.API_VERSIONS);
+        return handler == null || !areFiltersBrief || trial != null ? null : handler.inline();
     }
 
     /** Whether the parsed body, or forwarding, needs the receive buffer. */

@@ -7,16 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
-import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.SendBuilder;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
@@ -116,25 +111,10 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     /** No limit counts the bytes from now on, so a request that still waits must not keep them on the heap. */
     @Override
     public void releaseBody() {
-        if (request != null && request.parsedBody() instanceof ProduceRequest produce) {
-            dropRecords(produce);
+        if (request != null) {
+            ProducedRecords.drop(request.parsedBody());
         }
         releaseFrame();
-    }
-
-    /** Kafka's {@code clearPartitionRecords} would build a map, and take the topics away from filters and handlers. */
-    private static void dropRecords(ProduceRequest produce) {
-        ProduceRequestData data;
-        try {
-            data = produce.data();
-        } catch (IllegalStateException clearedByItsHandler) {
-            return;
-        }
-        for (TopicProduceData topic : data.topicData()) {
-            for (PartitionProduceData partition : topic.partitionData()) {
-                partition.setRecords(MemoryRecords.EMPTY);
-            }
-        }
     }
 
     private void releaseFrame() {
@@ -192,6 +172,11 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
 
     @Override
     public void respondNothing() {
+        RequestNotes notes = request.notes();
+        if (notes != null && notes.topicErrors != null) {
+            closeConnection(notes.topicErrors); // as in Kafka, this is how a producer with acks=0 learns of an error
+            return;
+        }
         if (meter().isOn()) {
             meter().recordExempt(request.times().threadNs(nowNs()));
         }

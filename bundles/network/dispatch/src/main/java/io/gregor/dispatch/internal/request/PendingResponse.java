@@ -39,7 +39,7 @@ public final class PendingResponse {
         return new PendingResponse(response, null, null, null);
     }
 
-    static PendingResponse of(ApiMessage message) {
+    public static PendingResponse of(ApiMessage message) {
         return new PendingResponse(null, message, null, null);
     }
 

@@ -1,13 +1,16 @@
 package io.gregor.dispatch.internal.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handed from thread to thread with the request. Data that few requests have: the bodies for the request log, the
- * cost of record conversion, the topics that a failed filter has closed, and the release of filtered records.
+ * cost of record conversion, the topics that filters have refused or closed, and the release of filtered records.
  */
 public final class RequestNotes {
     @Nullable
@@ -18,6 +21,9 @@ public final class RequestNotes {
 
     @Nullable
     Runnable onCompleted;
+
+    @Nullable
+    Map<Errors, Integer> topicErrors;
 
     private @Nullable Function<String, @Nullable String> closures;
     private long conversionNs;
@@ -34,6 +40,14 @@ public final class RequestNotes {
 
     public long temporaryMemoryBytes() {
         return temporaryMemoryBytes;
+    }
+
+    /** Counts a topic that the handler does not get to see. */
+    public void topicRefused(Errors error) {
+        if (topicErrors == null) {
+            topicErrors = new EnumMap<>(Errors.class);
+        }
+        topicErrors.merge(error, 1, Integer::sum);
     }
 
     /** Has the handler refuse the partitions of these topics. */

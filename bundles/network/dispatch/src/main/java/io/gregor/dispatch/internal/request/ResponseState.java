@@ -9,6 +9,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,6 +111,15 @@ public final class ResponseState {
     /** Called by a processor before it calls the handler itself. */
     public void markInline() {
         isInline = true;
+    }
+
+    /** Called before an inline request goes on in another thread, because its processor has only lent it the bytes. */
+    public void endInline() {
+        if (isInline && request.parsedBody() instanceof ProduceRequest produce) {
+            ProducedRecords.copy(produce);
+            request.replaceBody(produce); // so that bodyBytes no longer reads the frame
+        }
+        isInline = false;
     }
 
     public boolean isInline() {

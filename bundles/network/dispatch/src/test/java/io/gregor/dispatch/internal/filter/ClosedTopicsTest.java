@@ -13,9 +13,11 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -42,6 +44,25 @@ class ClosedTopicsTest {
         node.take(Frames.of(ApiKeys.DELETE_TOPICS, 5, new DeleteTopicsRequestData().setTopicNames(List.of(topic))));
 
         assertThat(node.seen.contains("handled")).isEqualTo(isHandled);
+    }
+
+    @Test
+    void groupMayHaveTheNameOfAClosedTopic() {
+        add(Filters.onBoth(ClosedTopicsTest::fail, response -> {}));
+
+        node.take(Frames.of(ApiKeys.HEARTBEAT, 4, new HeartbeatRequestData().setGroupId("secret-1")));
+
+        assertThat(node.error()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void apiOutsideTheTableIsRefusedForAnyTextThatFits() {
+        add(Filters.onRequest(ClosedTopicsTest::fail));
+        node.services.add(Request::respondNothing, 0, ApiKeys.OFFSET_DELETE.id);
+
+        node.take(Frames.of(ApiKeys.OFFSET_DELETE, 0, new OffsetDeleteRequestData().setGroupId("secret-1")));
+
+        assertThat(node.response(ApiKeys.OFFSET_DELETE, 0).errorCounts()).containsOnlyKeys(Errors.POLICY_VIOLATION);
     }
 
     @Test
