@@ -27,16 +27,31 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
-/** Replaces all settings of resources. Stateless. Shared: any thread. */
+/** Replaces all settings of resources, but keeps the omitted ones of plugins. Stateless. Shared: any thread. */
 @Component(configurationPid = Configurations.CONTROLLER, configurationPolicy = ConfigurationPolicy.REQUIRE)
 @ServesApi(api_key = 33, role = "controller", api_brief = true)
 public final class AlterConfigsHandler implements RequestHandler {
+    /** Stores changes that may concern keys of plugins, which needs more of the controller than its interface. */
+    interface PluginAwareStore {
+        CompletableFuture<Map<ConfigResource, ApiError>> replace(
+                Request request, Map<ConfigResource, Map<String, String>> changes, boolean isDryRun);
+    }
+
     private final ConfigAlteration alteration;
+    private final PluginAwareStore pluginAware;
 
     /** Creates the component. */
     @Activate
     public AlterConfigsHandler(@Reference ConfigAlteration alteration) {
+        this(
+                alteration,
+                (request, changes, isDryRun) -> alteration.withPluginKeys(
+                        request, isDryRun, (write, policy) -> write.replace(changes, policy)));
+    }
+
+    AlterConfigsHandler(ConfigAlteration alteration, PluginAwareStore pluginAware) {
         this.alteration = alteration;
+        this.pluginAware = pluginAware;
     }
 
     @Override
@@ -78,8 +93,8 @@ public final class AlterConfigsHandler implements RequestHandler {
         @Override
         public CompletableFuture<Map<ConfigResource, ApiError>> store(
                 Map<ConfigResource, Map<String, String>> changes) {
-            if (PluginTopicWrite.isNeeded(changes)) {
-                return alteration.withPluginKeys(request, isDryRun, (write, policy) -> write.replace(changes, policy));
+            if (PluginTopicWrite.isNeeded(changes) || changes.keySet().stream().anyMatch(ConfigAlteration::isOfNodes)) {
+                return pluginAware.replace(request, changes, isDryRun);
             }
             return alteration
                     .calls()

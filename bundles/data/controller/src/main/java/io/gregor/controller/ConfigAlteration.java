@@ -124,7 +124,7 @@ public final class ConfigAlteration {
                 });
     }
 
-    /** Stores changes among which a topic has keys of plugins. */
+    /** Stores changes that may concern keys of plugins. */
     <T> CompletableFuture<T> withPluginKeys(
             Request request, boolean isDryRun, BiFunction<PluginTopicWrite, AlterConfigPolicy, T> store) {
         boolean isForwarded = ControllerCalls.isForwarded(request);
@@ -141,7 +141,7 @@ public final class ConfigAlteration {
         return ConfigChanges.Outcome.of(resource, changeLevels(request, resource.name(), changes, isDryRun));
     }
 
-    private static boolean isOfNodes(ConfigResource resource) {
+    static boolean isOfNodes(ConfigResource resource) {
         return resource.type() == ConfigResource.Type.BROKER;
     }
 

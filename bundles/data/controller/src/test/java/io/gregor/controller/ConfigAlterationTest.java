@@ -143,7 +143,7 @@ class ConfigAlterationTest {
         live.stored(Scope.NODE, "num.network.threads", "2");
         FakeRequest request = replacingAll("1");
 
-        new AlterConfigsHandler(alteration()).handle(request.request());
+        olderApi().handle(request.request());
 
         assertThat(live.proposals().get(0).values()).containsExactly(entry("num.network.threads", null));
         assertThat(stored).hasSize(1);
@@ -179,7 +179,7 @@ class ConfigAlterationTest {
     void theOldApiDeletesNoLoginsOfAnotherNodeWithoutAlter() {
         withoutAlter(Map.of(JAAS, "users"));
 
-        new AlterConfigsHandler(alteration()).handle(replacingAll("2").request());
+        olderApi().handle(replacingAll("2").request());
 
         assertThat(stored).isEmpty();
     }
@@ -189,7 +189,7 @@ class ConfigAlterationTest {
         withoutAlter(Map.of());
         CompletableFuture<Void> turn = new CompletableFuture<>();
         live.waitFor(turn);
-        new AlterConfigsHandler(alteration()).handle(replacingAll("1").request());
+        olderApi().handle(replacingAll("1").request());
 
         live.stored(Scope.NODE, JAAS, "users");
         turn.complete(null);
@@ -272,5 +272,13 @@ class ConfigAlterationTest {
         resource.configs()
                 .add(new AlterableConfig().setName(key).setValue(value).setConfigOperation(OpType.SET.id()));
         return resource;
+    }
+
+    private AlterConfigsHandler olderApi() {
+        ConfigAlteration alteration = alteration();
+        return new AlterConfigsHandler(alteration, (request, changes, isDryRun) -> alteration
+                .calls()
+                .controller()
+                .legacyAlterConfigs(ControllerCalls.context(request), changes, isDryRun, false));
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.shared.admin;
 
+import io.gregor.shared.keys.KeyNamespaces;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,15 +38,17 @@ public final class ProposedValues {
     }
 
     /**
-     * Returns the new values for AlterConfigs, which replaces all stored values.
+     * Returns the new values for AlterConfigs, which replaces all stored values but those of plugins.
      *
      * @param stored what is stored for the resource now
-     * @return the value of each requested or stored key; null deletes the key
+     * @return the value of each requested or deleted key; null deletes the key
      */
     public static Map<String, @Nullable String> replacing(
             Collection<SettingChange> settings, Map<String, String> stored) {
         Map<String, @Nullable String> values = new TreeMap<>();
-        stored.keySet().forEach(key -> values.put(key, null));
+        stored.keySet().stream()
+                .filter(key -> !KeyNamespaces.mayBeOfPlugin(key))
+                .forEach(key -> values.put(key, null));
         settings.forEach(setting -> values.put(setting.key(), setting.requiredValue()));
         return values;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -26,6 +27,21 @@ class ProposedValuesTest {
     void deletesAllElseWhenEverythingIsReplaced() {
         assertThat(ProposedValues.replacing(List.of(SettingChange.set("a", "1")), Map.of("a", "0", "b", "2")))
                 .containsExactly(entry("a", "1"), entry("b", null));
+    }
+
+    @Test
+    void replacingKeepsOnlyTheOmittedKeysOfPlugins() {
+        Map<String, String> stored = new HashMap<>(Map.of("guardrails.rule.kept", "{}", "balance.order", "1"));
+        List<String> others = List.of(
+                "log.retention.ms",
+                "gregor.inline.request.max.us",
+                "listener.name.a.ssl.key.password",
+                "leader.replication.throttled.rate",
+                "follower.replication.throttled.rate",
+                "replica.alter.log.dirs.io.max.bytes.per.second");
+        others.forEach(key -> stored.put(key, "1"));
+
+        assertThat(ProposedValues.replacing(List.of(), stored)).containsOnlyKeys(others);
     }
 
     @Test

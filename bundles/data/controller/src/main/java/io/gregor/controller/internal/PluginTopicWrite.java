@@ -1,5 +1,6 @@
 package io.gregor.controller.internal;
 
+import io.gregor.shared.keys.KeyNamespaces;
 import io.gregor.shared.secrets.SecretValues;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
@@ -127,13 +128,20 @@ public final class PluginTopicWrite {
                 rest -> write.incrementalAlterConfigs(rest, isForwarded));
     }
 
-    /** Serves AlterConfigs. */
+    /** Serves AlterConfigs. A tool cannot read what plugins have in the settings of nodes, so omitting that deletes nothing. */
     public Map<ConfigResource, ApiError> replace(
             Map<ConfigResource, Map<String, String>> changes, AlterConfigPolicy policy) {
-        return alter(
+        Map<ConfigResource, ApiError> errors = alter(
                 changes,
                 (topic, change) -> records(topic, new HashMap<>(change), true, policy),
                 rest -> write.legacyAlterConfigs(rest, isForwarded));
+        write.records()
+                .removeIf(record -> record.message() instanceof ConfigRecord config
+                        && config.value() == null
+                        && config.resourceType() == ConfigResource.Type.BROKER.id()
+                        && changes.containsKey(new ConfigResource(ConfigResource.Type.BROKER, config.resourceName()))
+                        && KeyNamespaces.mayBeOfPlugin(config.name()));
+        return errors;
     }
 
     private <V> Map<ConfigResource, ApiError> alter(

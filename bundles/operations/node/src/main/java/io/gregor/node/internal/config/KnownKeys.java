@@ -1,18 +1,15 @@
 package io.gregor.node.internal.config;
 
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.keys.KeyNamespaces;
 import io.gregor.shared.secrets.SecretKeys;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +25,6 @@ public final class KnownKeys {
     public static final ConfigDef DEFINITION = GregorConfigs.addTo(new ConfigDef(AbstractKafkaConfig.CONFIG_DEF));
 
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.KnownKeys");
-    private static final String OWN_NAMESPACE = "gregor.";
-    private static final Set<String> READ_ELSEWHERE = Set.of(
-            "metrics.jmx.include",
-            "metrics.jmx.exclude",
-            StandardAuthorizer.SUPER_USERS_CONFIG,
-            StandardAuthorizer.ALLOW_EVERYONE_IF_NO_ACL_IS_FOUND_CONFIG);
-    private static final List<String> OTHERS_NAMESPACES =
-            List.of("metrics.context.", "config.providers.", "rsm.config.", "rlmm.config.");
     private static final Pattern PLUGIN_PREFIX = Pattern.compile("(?:[a-z0-9_-]++\\.)++");
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.([^.]+)\\.(.+)");
 
@@ -101,10 +90,7 @@ public final class KnownKeys {
 
     /** Whether Kafka or Gregor defines the key, with or without a listener prefix, or reads it without a definition. */
     public static boolean isKnown(String key) {
-        if (DEFINITION.configKeys().containsKey(key) || READ_ELSEWHERE.contains(key)) {
-            return true;
-        }
-        if (OTHERS_NAMESPACES.stream().anyMatch(key::startsWith)) {
+        if (DEFINITION.configKeys().containsKey(key) || KeyNamespaces.isReadElsewhere(key)) {
             return true;
         }
         Matcher listener = OF_LISTENER.matcher(key);
@@ -127,10 +113,7 @@ public final class KnownKeys {
             throw new IllegalArgumentException(
                     "prefix=" + prefix + " must be words of a-z, 0-9, - and _, each followed by a dot");
         }
-        boolean isAnothers = Stream.of(List.of(OWN_NAMESPACE, "listener."), OTHERS_NAMESPACES, READ_ELSEWHERE)
-                .flatMap(Collection::stream)
-                .anyMatch(taken -> taken.startsWith(prefix) || prefix.startsWith(taken));
-        if (isAnothers || DEFINITION.names().stream().anyMatch(key -> key.startsWith(prefix))) {
+        if (!KeyNamespaces.isFree(prefix)) {
             throw new IllegalArgumentException(
                     "prefix=" + prefix + " is not free for plugins: keys of Kafka or Gregor begin with it");
         }
@@ -152,7 +135,7 @@ public final class KnownKeys {
             String claim = "is not a known key: did you mean " + prefix + meant.get() + "?" + cause(key);
             throw new InvalidSettingsException(settings.describe(key, claim), key, prefix + meant.get());
         }
-        if (key.startsWith(OWN_NAMESPACE)) {
+        if (key.startsWith(KeyNamespaces.OWN_NAMESPACE)) {
             throw settings.refusal(
                     key, null, "is not a known key: Gregor's own keys are " + String.join(", ", GregorConfigs.names()));
         }
