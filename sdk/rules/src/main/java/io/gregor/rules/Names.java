@@ -4,14 +4,14 @@ import java.util.List;
 import org.apache.kafka.common.requests.RequestContext;
 
 /**
- * Names of principals, clients or topics. Each pattern is an exact name, or a prefix with a {@code *} at its end. Case
- * matters. Immutable.
+ * Names of principals, clients or topics. Each pattern is an exact name, or a prefix with a {@code *} at its end;
+ * {@link #ofTopics} also takes suffixes. Case matters. Immutable.
  *
  * @param patterns as the user has typed them
  * @param sparesInternalTopics whether a lone {@code *} leaves out the names that begin with two underscores
  */
 public record Names(List<String> patterns, boolean sparesInternalTopics) {
-    /** Copies the patterns without a check, so a {@code *} before the end is an ordinary character. */
+    /** Copies the patterns without a check. */
     public Names {
         patterns = List.copyOf(patterns);
     }
@@ -37,6 +37,35 @@ public record Names(List<String> patterns, boolean sparesInternalTopics) {
      */
     public static Names ofFilteredTopics(List<String> patterns) {
         return new Names(patterns, true);
+    }
+
+    /**
+     * Topics in a rule. A pattern may also be a suffix, such as {@code *-changelog}.
+     *
+     * @throws IllegalArgumentException if a pattern has a {@code *} in its middle, or two
+     */
+    public static Names ofTopics(List<String> patterns) {
+        for (String pattern : patterns) {
+            if (!pattern.matches("\\*[^*]*+|[^*]*+\\*?")) {
+                throw new IllegalArgumentException("topic=" + pattern + " may have one *, at its start or its end");
+            }
+        }
+        return new Names(patterns, false);
+    }
+
+    /**
+     * Checks the topics that a user has typed. Do not check those of a stored rule, which must still load.
+     *
+     * @throws IllegalArgumentException if one can fit no topic, such as {@code a,b}
+     */
+    public static void checkTopics(List<String> patterns) {
+        for (String pattern : patterns) {
+            if (!pattern.matches("[\\w.*-]{1,250}+")) {
+                throw new IllegalArgumentException(
+                        "topic=" + pattern + " can fit no topic: a name has only letters, digits, '.', '_' and '-';"
+                                + " repeat the option for several");
+            }
+        }
     }
 
     /** Whether a pattern has only the characters of a topic's name, and at most a {@code *} at its end. */
@@ -81,6 +110,10 @@ public record Names(List<String> patterns, boolean sparesInternalTopics) {
     private boolean fits(String pattern, String name) {
         if (sparesInternalTopics && pattern.equals("*")) {
             return !name.startsWith("__");
+        }
+        if (!sparesInternalTopics && pattern.startsWith("*")) {
+            int length = pattern.length() - 1;
+            return name.regionMatches(name.length() - length, pattern, 1, length);
         }
         return pattern.endsWith("*") ? name.regionMatches(0, pattern, 0, pattern.length() - 1) : pattern.equals(name);
     }

@@ -121,6 +121,11 @@ public record RuleJson(ObjectNode fields) {
         return new RuleJson(copy);
     }
 
+    /** A copy that lacks these fields. */
+    public RuleJson without(List<String> names) {
+        return new RuleJson(fields.deepCopy().remove(names));
+    }
+
     /** A copy with a field NAME for each option {@code --NAME} that the user has given, among {@code names}. */
     public RuleJson withOptions(CommandCall call, List<String> names) {
         RuleJson all = this;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,5 +36,13 @@ class NamesTest {
         assertThatThrownBy(() -> new Names(List.of("a*b"))).hasMessageContaining("only at its end");
         assertThat(Names.isTopicPattern("a*b")).isFalse();
         assertThat(Names.ofFilteredTopics(List.of("a*b")).admit("ab")).isFalse();
+    }
+
+    @Test
+    void topicsOfARuleMayBeSuffixes() {
+        assertThat(Stream.of("app-changelog", "log", "app-changelog-2", "orders")
+                        .filter(Names.ofTopics(List.of("*-changelog", "ord*"))::has))
+                .containsExactly("app-changelog", "orders");
+        assertThatThrownBy(() -> Names.ofTopics(List.of("*a*"))).hasMessageContaining("at its start or its end");
     }
 }

@@ -7,6 +7,7 @@ import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.rules.Durations;
+import io.gregor.rules.Names;
 import io.gregor.rules.RuleJson;
 import io.gregor.shared.shell.JsonNames;
 import java.time.Duration;
@@ -71,6 +72,7 @@ public final class FaultCommands implements CommandProvider {
                 DRY_RUN
             })
     public String set(CommandCall call) {
+        Names.checkTopics(call.options("--topic"));
         long nowMs = faults.time.milliseconds();
         long untilMs = nowMs
                 + Durations.upTo(

@@ -18,9 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -71,11 +69,6 @@ public final class FaultFilter implements RequestFilter {
         if (!(response.attachment() instanceof Exchange exchange)) {
             return;
         }
-        if (exchange.refusal != null) {
-            response.replaceBody(
-                    TopicParts.with(response.body(AbstractResponse.class), exchange.refusal, response.apiVersion()));
-            return;
-        }
         exchange.afterHandler.removeIf(rule -> !fits(rule, response.body(AbstractResponse.class)));
         exchange.apply(exchange.afterHandler, response, rule -> end(response, rule));
     }
@@ -83,7 +76,7 @@ public final class FaultFilter implements RequestFilter {
     /** Only a success is lost, so that the write is certain to be stored. */
     private static boolean fits(FaultRule rule, AbstractResponse response) {
         if (rule.hasTopics() && response instanceof FetchResponse fetched) {
-            return TopicParts.hasRecords(fetched, rule.topics);
+            return FetchedTopics.hasRecords(fetched, rule.topics);
         }
         return response.errorCounts().keySet().stream().allMatch(Errors.NONE::equals);
     }
@@ -91,7 +84,7 @@ public final class FaultFilter implements RequestFilter {
     private static void end(FilteredResponse response, FaultRule rule) {
         if (rule.effect.kind() == Effect.Kind.ERROR) {
             response.replaceBody(
-                    TopicParts.failed(response.body(FetchResponse.class), rule.topics, rule.effect.error()));
+                    FetchedTopics.failed(response.body(FetchResponse.class), rule.topics, rule.effect.error()));
         } else {
             response.disconnect();
         }
@@ -102,7 +95,6 @@ public final class FaultFilter implements RequestFilter {
         private final RequestContext sender;
         private final Queue<FaultRule> beforeHandler = new ArrayDeque<>();
         private final Queue<FaultRule> afterHandler = new ArrayDeque<>();
-        private @Nullable AbstractResponse refusal;
 
         Exchange(RequestContext sender) {
             this.sender = sender;
@@ -111,7 +103,7 @@ public final class FaultFilter implements RequestFilter {
         void add(FaultRule rule, AbstractRequest body) {
             if (rule.hasTopics() && body.apiKey() == ApiKeys.FETCH) {
                 afterHandler.add(rule);
-            } else if (!rule.hasTopics() || TopicParts.names(body, rule.topics)) {
+            } else if (!rule.hasTopics() || !rule.topicsIn(body).isEmpty()) {
                 (rule.effect.kind() == Effect.Kind.LOSE_RESPONSE ? afterHandler : beforeHandler).add(rule);
             }
         }
@@ -142,17 +134,14 @@ public final class FaultFilter implements RequestFilter {
             });
         }
 
-        /** As in Kafka, a producer with acks=0 learns of an error by its closed connection. */
         void end(FilteredRequest request, FaultRule rule) {
-            AbstractRequest body = request.body(AbstractRequest.class);
             String reason = "injected by fault=" + rule.name;
-            if (rule.effect.kind() != Effect.Kind.ERROR
-                    || (body instanceof ProduceRequest produce && produce.acks() == 0)) {
+            if (rule.effect.kind() != Effect.Kind.ERROR) {
                 request.disconnect();
             } else if (rule.hasTopics()) {
-                refusal = TopicParts.refusal(
-                        body, rule.topics, rule.effect.error().exception(reason));
-                request.replaceBody(TopicParts.without(body, rule.topics));
+                afterHandler.clear();
+                rule.topicsIn(request.body(AbstractRequest.class))
+                        .forEach(topic -> request.refuseTopic(topic, rule.effect.error(), reason));
             } else {
                 request.refuse(rule.effect.error(), reason);
             }

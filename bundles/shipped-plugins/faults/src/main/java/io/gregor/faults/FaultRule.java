@@ -3,7 +3,9 @@ package io.gregor.faults;
 import io.gregor.rules.ClientSelector;
 import io.gregor.rules.Names;
 import io.gregor.rules.RuleJson;
+import io.gregor.shared.messages.TopicFields;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestContext;
 
 /**
@@ -91,12 +94,26 @@ final class FaultRule {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "api=" + typed + " must be one that clients send, such as Produce, Fetch or OffsetCommit"));
-        if (hasTopics() && !TopicParts.apis().contains(api)) {
+        if (hasTopics() && !canSelectTopics(api)) {
             throw new IllegalArgumentException(
                     "api=" + typed + " cannot be chosen by topic; choose it by client, or take one of "
-                            + TopicParts.apis().stream().map(one -> one.name).toList());
+                            + clientApis()
+                                    .filter(FaultRule::canSelectTopics)
+                                    .map(one -> one.name)
+                                    .toList());
         }
         return api;
+    }
+
+    private static boolean canSelectTopics(ApiKeys api) {
+        return api == ApiKeys.FETCH || TopicFields.isDivisible(api);
+    }
+
+    /** Those of its topics that a request names. */
+    List<String> topicsIn(AbstractRequest body) {
+        return Objects.requireNonNull(TopicFields.of(body)).request().names(body.data()).stream()
+                .filter(topics::has)
+                .toList();
     }
 
     boolean hasTopics() {

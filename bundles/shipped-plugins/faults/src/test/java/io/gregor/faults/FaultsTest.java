@@ -107,6 +107,13 @@ class FaultsTest {
     }
 
     @Test
+    void anErrorHitsOnlyItsTopic() {
+        set("full error=policy_violation --api=Metadata --topic=ord*");
+
+        assertThat(send(faults).refusedTopics()).containsOnlyKeys("orders");
+    }
+
+    @Test
     void anExceptionSparesOnlyItsPrincipals() {
         set("cut disconnect --except=User:bob");
 
@@ -147,6 +154,7 @@ class FaultsTest {
             error=NONE                            | error=NONE must be
             move-leader=orders                    | must be like move-leader=orders-0
             disconnect --for=25h                  | for=25h must be
+            disconnect --topic=a,b                | can fit no topic
             disconnect --times=0                  | times=0 must be a number from 1 to 1000
             disconnect --api=WriteTxnMarkers      | must be one that clients send
             disconnect --api=Heartbeat --topic=a  | api=Heartbeat cannot be chosen by topic
@@ -182,7 +190,7 @@ class FaultsTest {
 
     private FakeFilteredRequest send(Faults node) {
         FakeFilteredRequest request =
-                new FakeFilteredRequest(new MetadataRequest.Builder(List.of("orders"), false).build());
+                new FakeFilteredRequest(new MetadataRequest.Builder(List.of("orders", "clicks"), false).build());
         new FaultFilter(node, cluster).filterRequest(request);
         request.resume();
         return request;
