@@ -32,6 +32,7 @@ public final class NodeBenchmark {
                     "replicas",
                     "mix",
                     "filters",
+                    "guardrails",
                     "contracts",
                     "masks"),
             Set.of("--baseline", "--cases"),
@@ -128,6 +129,7 @@ public final class NodeBenchmark {
             case "connections" -> new ConnectionsLoad(options, warmUp);
             case "start" -> new StartLoad();
             case "partitions" -> new PartitionsLoad(options);
+            case "guardrails" -> new GuardrailsLoad(options);
             case "contracts" -> new ContractsLoad(options, warmUp);
             case "masks" -> new MasksLoad(options);
             case "filters" -> new FiltersLoad(options, warmUp);
