@@ -16,13 +16,24 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands of the shipped plugins print the JSON names that {@code docs/reference/commands.md} promises. */
 class ShippedPluginsJsonIT {
     private static final Map<String, String> ARGUMENTS = Map.of(
-            "cluster:balance", " --dry-run",
-            "contract:set", " json --rule 'value.amount > 1' --dry-run",
-            "contract:show", " json",
-            "contract:test", " json",
-            "node:demote", " 1 --dry-run",
-            "topic:replicas", " json 1 --dry-run",
-            "transform:set", " json cards --mask amount --dry-run");
+            "cluster:balance",
+            " --dry-run",
+            "contract:set",
+            " json --rule 'value.amount > 1' --dry-run",
+            "contract:show",
+            " json",
+            "contract:test",
+            " json",
+            "node:demote",
+            " 1 --dry-run",
+            "topic:replicas",
+            " json 1 --dry-run",
+            "guardrail:set",
+            " kept --mode observe --dry-run",
+            "guardrail:unset",
+            " kept --dry-run",
+            "transform:set",
+            " json cards --mask amount --dry-run");
 
     @Test
     void everyCommandPrintsItsDocumentedNames(@TempDir Path home) throws Exception {
@@ -35,6 +46,7 @@ class ShippedPluginsJsonIT {
             shell.json("contract:set json --rule 'value.amount > 0'");
             shell.json("transform:set json cards --mask card --on write");
             shell.json("guardrail:set durable acks-all");
+            shell.json("guardrail:set kept no-delete --mode refuse");
             shell.json("fault:set slow delay=1s --client nobody");
             breakEachRule(node);
 

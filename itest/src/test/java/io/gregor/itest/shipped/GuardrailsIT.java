@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.testkit.RawClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
@@ -18,6 +20,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,6 +28,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AlterConfigsRequest;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -115,6 +120,30 @@ class GuardrailsIT {
                     .contains("Invalid topics");
         }
         operator.run("topic:create team-of-the-broker --partitions 4");
+    }
+
+    @Test
+    void recordsAndRulesOutliveAPurgeAndTheOlderAlterConfigs() throws Exception {
+        operator.run("topic:create ledger");
+        operator.run("guardrail:set whole no-purge --topic ledger --mode refuse");
+        var defaults = new ConfigResource(ConfigResource.Type.BROKER, "");
+        var values = new AlterConfigsRequest.Config(
+                List.of(new AlterConfigsRequest.ConfigEntry("min.insync.replicas", "1")));
+
+        try (RawClient tool = RawClient.connect(node.port())) {
+            assertThat(tool.call(new AlterConfigsRequest.Builder(Map.of(defaults, values), false).build(), 1)
+                            .errorCounts())
+                    .containsOnlyKeys(Errors.NONE);
+        }
+
+        operator.run("guardrail:set spread partitions=2.. --topic typo --mode refuse");
+        assertThat(outcome(
+                        admin.deleteRecords(Map.of(new TopicPartition("ledger", 0), RecordsToDelete.beforeOffset(-1)))
+                                .all()))
+                .isEqualTo(Errors.POLICY_VIOLATION.message());
+        assertThat(outcome(admin.createTopics(List.of(new NewTopic("typo", Optional.empty(), Optional.empty())))
+                        .all()))
+                .contains("refuses num.partitions=1");
     }
 
     @Test

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the pages of the shipped plugins that read records. */
+/** Follows the pages of the shipped plugins. */
 class PluginPagesIT {
     @ParameterizedTest
-    @ValueSource(strings = {"contracts", "transforms"})
+    @ValueSource(strings = {"contracts", "guardrails", "transforms"})
     void eachStepPrintsWhatThePageShows(String plugin, @TempDir Path home) throws Exception {
         GregorProcess node = SharedNode.borrow();
         String page = Files.readString(Path.of("../docs/plugins", plugin + ".md"));

@@ -17,6 +17,7 @@ enum Check {
     ACKS_ALL(Kind.FLAG, ""),
     COMPRESSED(Kind.FLAG, ""),
     NO_DELETE(Kind.FLAG, ""),
+    NO_PURGE(Kind.FLAG, ""),
     PARTITIONS(Kind.RANGE, "1..100"),
     REPLICAS(Kind.RANGE, "3.."),
     RETENTION(Kind.RANGE, "1h..30d"),
@@ -41,6 +42,11 @@ enum Check {
 
     boolean isOfTopics() {
         return kind != Kind.RATE && kind != Kind.VERSION;
+    }
+
+    /** Whether {@link TopicDefaults} can decide a request. */
+    boolean readsDefaults() {
+        return kind == Kind.RANGE || this == NAME || this == NO_PURGE;
     }
 
     String example() {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One rule: a check with its limit, whom it applies to, and what it does. It is stored as JSON. Shared: any thread. */
 final class Guardrail {
-    static final String PREFIX = "guardrails.rule.";
-    static final List<String> SELECTORS = List.of("principal", "except", "client", "software", "topic");
+    static final List<String> SELECTORS = List.of("principal", "except", "client", "software", "topic", "except-topic");
+    private static final String REPARTITION = "-repartition";
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,5})/([sm])");
     private static final Pattern RANGE = Pattern.compile("(\\w*+)\\.\\.(\\w*+)");
 
@@ -28,18 +28,27 @@ final class Guardrail {
         REFUSE
     }
 
+    /** The amounts that pass. For a rate, that is the time between two events. */
+    private record Bounds(long least, long most) {}
+
     final String name;
     final RuleJson json;
     final Check check;
     final Mode mode;
+
+    /** False for a range that release 0.2 has stored, which lets defaults pass and makes no exception for Streams. */
+    final boolean hasNewMeaning;
+
     private final ClientSelector clients;
     private final Names software;
     private final Names topics;
+    private final Names exceptTopics;
+    private final Bounds bounds;
     private final Predicate<Fact> breaks;
     private final @Nullable Rate rate;
 
     /** Throws an IllegalArgumentException for the user. */
-    Guardrail(String name, RuleJson json) {
+    Guardrail(String name, RuleJson json, boolean hasNewMeaning) {
         this.name = RuleJson.checkName(name);
         this.json = json.only(
                 Stream.concat(SELECTORS.stream(), Stream.of("check", "mode")).toList());
@@ -47,15 +56,21 @@ final class Guardrail {
         String limit = typed[1].replaceFirst("=$", "");
         check = Words.parse(Check.class, "check", typed[0]);
         mode = Words.parse(Mode.class, "mode", json.text("mode", "observe"));
+        this.hasNewMeaning = hasNewMeaning || check.kind != Check.Kind.RANGE;
         clients = ClientSelector.of(json);
         software = new Names(json.texts("software"));
-        topics = new Names(json.texts("topic"));
+        topics = Names.ofTopics(json.texts("topic"));
+        exceptTopics = Names.ofTopics(json.texts("except-topic"));
         rate = check.kind == Check.Kind.RATE ? rate(limit) : null;
+        requireForm(limit.isEmpty() == (check.kind == Check.Kind.FLAG));
+        bounds = rate == null ? bounds(limit) : new Bounds(rate.intervalNs(), Long.MAX_VALUE);
         breaks = breach(limit);
         require(
                 rate == null || mode != Mode.REFUSE,
                 "is a rate, and a refusal makes clients retry faster; use mode=throttle");
-        require(check.isOfTopics() || topics.isEmpty(), "concerns no topic; leave --topic out");
+        require(
+                check.isOfTopics() || (topics.isEmpty() && exceptTopics.isEmpty()),
+                "concerns no topic; leave --topic and --except-topic out, or remove them with --clear");
         require(
                 check != Check.MIN_VERSION || !software.isEmpty(),
                 "needs --software, such as apache-kafka-java; connection:list shows the names");
@@ -69,23 +84,26 @@ final class Guardrail {
                 Durations.parse("1" + parts.group(2)).orElseThrow());
     }
 
+    private Bounds bounds(String limit) {
+        if (check.kind == Check.Kind.VERSION) {
+            requireForm(limit.matches("\\d{1,4}(\\.\\d{1,4}){0,2}"));
+            return new Bounds(Client.rank(limit), Long.MAX_VALUE);
+        }
+        if (check.kind != Check.Kind.RANGE) {
+            return new Bounds(0, Long.MAX_VALUE);
+        }
+        Matcher parts = RANGE.matcher(limit);
+        requireForm(parts.matches());
+        long least = parts.group(1).isEmpty() ? 0 : bound(parts.group(1));
+        long most = parts.group(2).isEmpty() ? Long.MAX_VALUE : bound(parts.group(2));
+        requireForm(least <= most);
+        return new Bounds(least, most);
+    }
+
     private Predicate<Fact> breach(String limit) {
-        requireForm(limit.isEmpty() == (check.kind == Check.Kind.FLAG));
         return switch (check.kind) {
             case RATE, FLAG -> fact -> true;
-            case VERSION -> {
-                requireForm(limit.matches("\\d{1,4}(\\.\\d{1,4}){0,2}"));
-                long oldest = Client.rank(limit);
-                yield fact -> fact.amount() < oldest;
-            }
-            case RANGE -> {
-                Matcher parts = RANGE.matcher(limit);
-                requireForm(parts.matches());
-                long least = parts.group(1).isEmpty() ? 0 : bound(parts.group(1));
-                long most = parts.group(2).isEmpty() ? Long.MAX_VALUE : bound(parts.group(2));
-                requireForm(least <= most);
-                yield fact -> fact.amount() < least || fact.amount() > most;
-            }
+            case VERSION, RANGE -> fact -> fact.amount() < bounds.least() || fact.amount() > bounds.most();
             case PATTERN -> {
                 try {
                     var pattern = com.google.re2j.Pattern.compile(limit);
@@ -118,14 +136,48 @@ final class Guardrail {
         }
     }
 
-    /** For a rate, whether the fact counts. An unknown topic that is deleted could be a protected one. */
+    /** For a rate, whether the fact counts. */
     boolean hits(Client client, Fact fact) {
-        return fact.check() == check
-                && clients.selects(client.principal(), client.id())
-                && software.admit(client.software().softwareName())
-                && (topics.admit(fact.topic())
-                        || (check == Check.NO_DELETE && fact.topic().isEmpty()))
-                && breaks.test(fact);
+        return forbids(fact) && selects(client) && selectsTopic(fact.topic()) && !leavesToStreams(fact);
+    }
+
+    /** Streams purges its repartition topics instead of giving them a retention. Only a rule that names them hits that. */
+    private boolean leavesToStreams(Fact fact) {
+        boolean isItsWay = check == Check.NO_PURGE || (check == Check.RETENTION && fact.amount() == Long.MAX_VALUE);
+        return isItsWay
+                && hasNewMeaning
+                && fact.topic().endsWith(REPARTITION)
+                && topics.patterns().stream().noneMatch(pattern -> pattern.endsWith(REPARTITION));
+    }
+
+    /** Like {@link #hits}, whatever the selectors say. */
+    boolean forbids(Fact fact) {
+        return fact.check() == check && (hasNewMeaning || !fact.isDefault()) && breaks.test(fact);
+    }
+
+    boolean selects(Client client) {
+        return clients.selects(client.principal(), client.id())
+                && software.admit(client.software().softwareName());
+    }
+
+    /** An unknown topic that is deleted could be a protected one, and one that is written could be exempt. */
+    private boolean selectsTopic(String topic) {
+        return topic.isEmpty()
+                ? check == Check.NO_DELETE || (topics.admit(topic) && exceptTopics.isEmpty())
+                : topics.admit(topic) && !exceptTopics.has(topic);
+    }
+
+    /** Whether this check certainly forbids all that the other's does. */
+    boolean isAsStrictAs(Guardrail other) {
+        return check.kind == Check.Kind.PATTERN
+                ? toString().equals(other.toString())
+                : check == other.check
+                        && bounds.least() >= other.bounds.least()
+                        && bounds.most() <= other.bounds.most();
+    }
+
+    boolean isSameAs(Guardrail other) {
+        return json.equals(other.json) && hasNewMeaning == other.hasNewMeaning;
     }
 
     @Nullable

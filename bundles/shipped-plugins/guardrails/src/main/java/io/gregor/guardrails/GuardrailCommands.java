@@ -8,14 +8,16 @@ import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.guardrails.Guardrails.Cost;
 import io.gregor.guardrails.Guardrails.Hit;
+import io.gregor.rules.Names;
 import io.gregor.rules.RuleJson;
+import io.gregor.rules.RuleReport;
 import io.gregor.rules.Tally;
 import io.gregor.rules.Words;
 import io.gregor.shared.shell.JsonNames;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,35 +47,72 @@ public final class GuardrailCommands implements CommandProvider {
             case "RULE" -> guardrails.rules().stream().map(rule -> rule.name).toList();
             case "CHECK" -> Stream.of(Check.values()).map(Check::example).toList();
             case "--mode" -> Words.all(Guardrail.Mode.class);
+            case "--clear" -> Guardrail.SELECTORS;
             default -> List.of();
         };
     }
 
     @ShellCommand(
             name = "guardrail:set",
-            help =
-                    "sets a rule for clients on all brokers; without CHECK, changes the given options of an existing rule",
+            help = "sets a rule for clients on all brokers; the parts that you do not name stay as they are",
             example = "guardrail:set durable acks-all --topic orders --mode refuse",
             console = Access.ALTER_CONFIGS,
             arguments = {
                 RULE,
                 "[CHECK]: producers=60/m, joins=60/m, commits=100/s, connections=20/s, min-version=3.0, acks-all, compressed, no-delete,"
-                        + " partitions=1..100, replicas=3.., retention=1h..30d or name=REGEX",
-                "[--mode MODE]: observe, throttle or refuse; default: observe",
+                        + " no-purge, partitions=1..100, replicas=3.., retention=1h..30d or name=REGEX",
+                "[--mode MODE]: observe, throttle or refuse; default for a new rule: observe",
                 "[--principal PRINCIPAL]...: only these principals; each name may end in *",
                 "[--except PRINCIPAL]...: exempts these principals",
                 "[--client ID]...: only these client ids",
                 "[--software NAME]...: only this client software, as named in connection:list",
-                "[--topic TOPIC]...: only these topics",
+                "[--topic TOPIC]...: only these topics; each name may begin or end with *",
+                "[--except-topic TOPIC]...: exempts these topics",
+                "[--clear SELECTOR]...: removes principal, except, client, software, topic or except-topic from the rule",
                 DRY_RUN
             })
-    public String set(CommandCall call) {
-        List<String> words = call.arguments();
-        RuleJson before = words.size() > 1 ? RuleJson.EMPTY.with("check", words.subList(1, 2)) : named(call).json;
-        Guardrail rule = new Guardrail(
-                words.get(0), before.with("mode", call.options("--mode")).withOptions(call, Guardrail.SELECTORS));
-        return "rule=" + rule.name + " mode=" + Words.of(rule.mode) + ": "
-                + call.changeCluster(Map.of(Guardrail.PREFIX + rule.name, rule.json.toString()));
+    @JsonNames("message warnings{warning}")
+    public Map<String, Object> set(CommandCall call) {
+        checkSelectors(call);
+        String name = call.arguments().get(0);
+        List<String> check = call.arguments().stream().skip(1).toList();
+        Optional<Guardrail> before = check.isEmpty() ? Optional.of(named(call)) : guardrails.find(name);
+        RuleJson json = before.map(old -> old.json)
+                .orElse(RuleJson.EMPTY)
+                .without(call.options("--clear"))
+                .with("check", check)
+                .with("mode", call.options("--mode"))
+                .withOptions(call, Guardrail.SELECTORS);
+        Guardrail rule = new Guardrail(name, json, true);
+        if (check.isEmpty() && StoredRules.suitsOlderPlugin(rule)) {
+            rule = new Guardrail(name, json, before.orElseThrow().hasNewMeaning);
+        }
+        RuleWarnings warnings = new RuleWarnings(rule, new RuleReport());
+        before.ifPresent(warnings::ofChange);
+        warnings.ofEffect(guardrails);
+        return warnings.report()
+                .result("rule=" + name + " mode=" + Words.of(rule.mode) + ": "
+                        + call.changeCluster(StoredRules.write(rule)));
+    }
+
+    private static void checkSelectors(CommandCall call) {
+        Names.checkTopics(call.options("--topic"));
+        Names.checkTopics(call.options("--except-topic"));
+        for (String selector : call.options("--clear")) {
+            if (!Guardrail.SELECTORS.contains(selector)) {
+                throw new IllegalArgumentException(
+                        "clear=" + selector + " must be one of " + String.join(", ", Guardrail.SELECTORS));
+            }
+        }
+        // A comma alone is no mistake in a principal, whose name may be that of a certificate.
+        Map.of("software", ",", "principal", ",User:", "except", ",User:").forEach((selector, separator) -> {
+            for (String value : call.options("--" + selector)) {
+                if (value.contains(separator)) {
+                    throw new IllegalArgumentException(
+                            selector + "=" + value + " must be one name; repeat the option for several");
+                }
+            }
+        });
     }
 
     @ShellCommand(
@@ -87,9 +126,8 @@ public final class GuardrailCommands implements CommandProvider {
                 .filter(check -> guardrails.find(Words.of(check)).isEmpty())
                 .toList();
         Map<String, @Nullable String> values = new TreeMap<>();
-        missing.forEach(check -> values.put(
-                Guardrail.PREFIX + Words.of(check),
-                RuleJson.EMPTY.with("check", List.of(check.example())).toString()));
+        missing.forEach(check -> values.putAll(StoredRules.write(
+                new Guardrail(Words.of(check), RuleJson.EMPTY.with("check", List.of(check.example())), true))));
         return missing.isEmpty()
                 ? "the rules exist; guardrail:hits shows whom they hit"
                 : missing.stream().map(Check::example).collect(Collectors.joining(" ")) + ": "
@@ -102,8 +140,14 @@ public final class GuardrailCommands implements CommandProvider {
             example = "guardrail:unset durable",
             console = Access.ALTER_CONFIGS,
             arguments = {RULE, DRY_RUN})
-    public String unset(CommandCall call) {
-        return call.changeCluster(Collections.singletonMap(Guardrail.PREFIX + named(call).name, null));
+    @JsonNames("message warnings{warning}")
+    public Map<String, Object> unset(CommandCall call) {
+        Guardrail rule = named(call);
+        RuleWarnings warnings = new RuleWarnings(rule, new RuleReport());
+        if (rule.mode != Guardrail.Mode.OBSERVE) {
+            warnings.warn("was enforced, and no longer demands " + rule);
+        }
+        return warnings.report().result(call.changeCluster(StoredRules.delete(rule.name)));
     }
 
     private Guardrail named(CommandCall call) {
@@ -135,6 +179,13 @@ public final class GuardrailCommands implements CommandProvider {
                         Words.of(rule.mode),
                         rule.json.describe(Guardrail.SELECTORS),
                         hits.getOrDefault(rule.name, 0L)));
+        for (Guardrail rule : guardrails.rules()) {
+            try {
+                Names.checkTopics(rule.json.texts("topic"));
+            } catch (IllegalArgumentException impossible) {
+                rows.note("rule=" + rule.name + ": " + impossible.getMessage());
+            }
+        }
         return rows;
     }
 

@@ -1,7 +1,6 @@
 package io.gregor.guardrails;
 
 import io.gregor.api.FilteredRequest;
-import io.gregor.api.FilteredResponse;
 import io.gregor.api.FiltersApis;
 import io.gregor.api.RequestFilter;
 import io.gregor.api.cluster.Clients;
@@ -10,16 +9,15 @@ import io.gregor.guardrails.Guardrails.Cost;
 import io.gregor.rules.Tally;
 import io.gregor.rules.Words;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -29,11 +27,16 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @FiltersApis(
         api_key = FiltersApis.ALL_APIS,
+        filter_brief = true,
         filter_time_ms = 5_000,
-        filter_limit_ms = 10_000,
+        filter_limit_ms = GuardrailFilter.LIMIT_MS,
         filter_allocated_bytes = 1L << 32)
 public final class GuardrailFilter implements RequestFilter {
-    private static final int CONNECTIONS = 50_000;
+    /** Above the waits for a rate and for the defaults together. */
+    static final long LIMIT_MS = 3 * DefaultsLookup.MAX_WAIT_MS;
+
+    private static final Duration LIMIT = Duration.ofMillis(LIMIT_MS);
+    private static final int MAX_REASON_CHARS = 500;
 
     /** Until then, an unknown connection may be older than the plugin. */
     private static final long LEARNING_NS = TimeUnit.SECONDS.toNanos(10);
@@ -44,8 +47,7 @@ public final class GuardrailFilter implements RequestFilter {
     private final Guardrails guardrails;
     private final Clients clients;
     private final ClusterMetadata metadata;
-    private final Recent<String, Client> connections = new Recent<>(CONNECTIONS);
-    private final long startedNs = System.nanoTime();
+    private final long startedNs;
 
     @Activate
     public GuardrailFilter(
@@ -53,65 +55,61 @@ public final class GuardrailFilter implements RequestFilter {
         this.guardrails = guardrails;
         this.clients = clients;
         this.metadata = metadata;
+        this.startedNs = guardrails.time.nanoseconds();
     }
 
     @Override
     public void filterRequest(FilteredRequest request) {
         RequestContext context = request.context();
-        Client known = connections.get(context.connectionId);
-        Client client = known != null && known.sends(context) ? known : meet(context);
+        Connection known = guardrails.connections.get(context.connectionId);
+        Connection connection = known == null ? meet(context) : known;
+        Client client = connection.client(context, clients);
         if (client.isBroker() || !ApiKeys.hasId(request.apiKey()) || ApiKeys.forId(request.apiKey()).clusterAction) {
             return;
         }
-        Verdict verdict = new Verdict(client, guardrails.costs.own().of("", client.principal(), client.family()));
-        request.attach(verdict);
+        Verdict verdict = new Verdict(request, client);
         verdict.costs.add(Cost.REQUESTS, 1);
         verdict.costs.add(Cost.BYTES_IN, request.sizeBytes());
-        AbstractRequest body = request.body(AbstractRequest.class);
-        if (known == null && (body.apiKey() == ApiKeys.API_VERSIONS || System.nanoTime() - startedNs > LEARNING_NS)) {
+        ApiKeys api = verdict.body.apiKey();
+        if (known == null && (api == ApiKeys.API_VERSIONS || guardrails.time.nanoseconds() - startedNs > LEARNING_NS)) {
             verdict.count(Check.CONNECTIONS);
         }
-        verdict.count(Check.rateOf(body));
+        verdict.count(Check.rateOf(verdict.body));
         if (!guardrails.rules().isEmpty()) {
-            verdict.apply(request, body);
+            verdict.apply(connection);
         }
     }
 
-    private Client meet(RequestContext context) {
-        Client client = Client.of(context, clients);
-        connections.put(context.connectionId, client);
-        return client;
+    private Connection meet(RequestContext context) {
+        Connection connection = new Connection(Client.of(context, clients));
+        guardrails.connections.put(context.connectionId, connection);
+        return connection;
     }
 
-    @Override
-    public void filterResponse(FilteredResponse response) {
-        if (!(response.attachment() instanceof Verdict verdict)) {
-            return;
-        }
-        if (verdict.partlyRefused != null) {
-            AbstractResponse body = response.body(AbstractResponse.class);
-            verdict.partlyRefused.addErrors(body);
-            response.replaceBody(body);
-        } else if (response.apiKey() == ApiKeys.FETCH.id) {
-            response.body(FetchResponse.class).data().responses().forEach(topic -> topic.partitions()
-                    .forEach(one -> verdict.costs.add(Cost.BYTES_OUT, FetchResponse.recordsSize(one))));
-        } else if (response.apiKey() == ApiKeys.SHARE_FETCH.id) {
-            response.body(ShareFetchResponse.class).data().responses().forEach(topic -> topic.partitions()
-                    .forEach(one -> verdict.costs.add(Cost.BYTES_OUT, ShareFetchResponse.recordsSize(one))));
-        }
+    /** A request may repeat a topic without end, so the message is bounded. */
+    private static ApiError joined(ApiError first, ApiError next) {
+        return first.message().length() > MAX_REASON_CHARS
+                ? first
+                : new ApiError(first.error(), first.message() + "; " + next.message());
     }
 
     /** What the rules make of one request. Handed from thread to thread with it. */
     private final class Verdict {
+        private final FilteredRequest request;
+        private final AbstractRequest body;
         private final Client client;
         private final Tally.Counts<Cost> costs;
+        private final TopicFacts topics;
+        private final Map<String, ApiError> refusals = new HashMap<>();
         private long delayNs;
         private boolean isPenalized;
-        private @Nullable TopicRequests partlyRefused;
 
-        Verdict(Client client, Tally.Counts<Cost> costs) {
+        Verdict(FilteredRequest request, Client client) {
+            this.request = request;
+            this.body = request.body(AbstractRequest.class);
             this.client = client;
-            this.costs = costs;
+            this.costs = guardrails.costsOf(client);
+            this.topics = new TopicFacts(request.context(), clients, metadata);
         }
 
         void count(@Nullable Check rate) {
@@ -121,33 +119,66 @@ public final class GuardrailFilter implements RequestFilter {
             }
         }
 
+        void apply(Connection connection) {
+            if (topics.dependOnDefaults(body)
+                    && guardrails.rules().stream()
+                            .anyMatch(rule -> rule.check.readsDefaults() && rule.selects(client))) {
+                request.suspend(guardrails.defaults.current(), LIMIT, defaults -> apply(connection, defaults));
+            } else {
+                apply(connection, TopicDefaults.UNKNOWN);
+            }
+        }
+
         /** An old client still gets its metadata, so that the error reaches the application. */
-        void apply(FilteredRequest request, AbstractRequest body) {
+        private void apply(Connection connection, TopicDefaults defaults) {
             String version = client.software().softwareVersion();
-            String tooOld = body.apiKey() == ApiKeys.API_VERSIONS || body.apiKey() == ApiKeys.METADATA
+            String tooOld = Connection.isGreeting(body.apiKey())
                     ? null
                     : judge(new Fact(Check.MIN_VERSION, "", Client.rank(version), version));
-            TopicRequests topics = new TopicRequests(this::judge);
-            AbstractRequest rest =
-                    topics.rest(body, name -> metadata.topicNames().contains(name));
+            topics.find(body, defaults, this::judgeTopic);
+            refusals.forEach((topic, refusal) -> request.refuseTopic(topic, refusal.error(), refusal.message()));
             if (isPenalized) {
                 clients.throttle(request.context(), PENALTY);
             }
+            long waitNs = connection.waitNs(body.apiKey(), delayNs, guardrails.time);
             if (tooOld != null) {
                 request.refuse(Errors.POLICY_VIOLATION, tooOld);
-            } else if (rest instanceof ProduceRequest produce && produce.acks() == 0) {
-                request.refuse(Errors.POLICY_VIOLATION, "a guardrail refuses a request without a response");
-            } else if (rest != null) {
-                request.replaceBody(rest);
-                partlyRefused = topics;
-            } else if (delayNs > 0) {
-                // A quota's throttle would delay only the connection's next request, which such a client sends on
-                // another.
+            } else if (waitNs > 0) {
+                // A quota would delay only the connection's next request, which such a client sends on another.
                 request.suspend(
-                        new CompletableFuture<Boolean>().completeOnTimeout(true, delayNs, TimeUnit.NANOSECONDS),
-                        Duration.ofNanos(2 * Rate.MAX_DELAY_NS),
+                        new CompletableFuture<Boolean>().completeOnTimeout(true, waitNs, TimeUnit.NANOSECONDS),
+                        LIMIT,
                         waited -> {});
             }
+        }
+
+        private void judgeTopic(Fact fact) {
+            String topic = fact.topic();
+            if (body.apiKey() == ApiKeys.CREATE_TOPICS && topics.exists(topic)) {
+                // No violation, as with Kafka's policies. It must not pass either: the topic may just have been
+                // deleted.
+                if (guardrails.rules().stream()
+                        .anyMatch(rule -> rule.mode == Guardrail.Mode.REFUSE && rule.hits(client, fact))) {
+                    refusals.put(
+                            topic, new ApiError(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + topic + "' already exists."));
+                }
+                return;
+            }
+            String reason = judge(fact);
+            if (reason != null) {
+                refusals.merge(topic, new ApiError(error(fact), reason), GuardrailFilter::joined);
+            }
+        }
+
+        /**
+         * Clients give up only on one error of Metadata. That suits a name, but a topic with the wrong defaults may yet
+         * be created properly, or have been a moment ago.
+         */
+        private Errors error(Fact fact) {
+            if (body.apiKey() != ApiKeys.METADATA) {
+                return Errors.POLICY_VIOLATION;
+            }
+            return fact.check() == Check.NAME ? Errors.INVALID_TOPIC_EXCEPTION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
 
         /** Returns the reason of a refusal, or null. */
@@ -166,8 +197,9 @@ public final class GuardrailFilter implements RequestFilter {
 
         private boolean isBroken(Guardrail rule) {
             Rate rate = rule.rate();
-            long waitNs =
-                    rate == null ? 0 : rate.delayNs(client.principal() + " " + client.family(), System.nanoTime());
+            long waitNs = rate == null
+                    ? 0
+                    : rate.delayNs(client.principal() + " " + client.family(), guardrails.time.nanoseconds());
             if (rule.mode != Guardrail.Mode.OBSERVE) {
                 delayNs = Math.max(delayNs, waitNs);
                 isPenalized |= rate == null;

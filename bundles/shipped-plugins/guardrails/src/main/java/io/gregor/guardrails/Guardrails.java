@@ -1,23 +1,24 @@
 package io.gregor.guardrails;
 
 import io.gregor.api.NodeSettings;
+import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
 import io.gregor.rules.ClusterTally;
-import io.gregor.rules.RuleJson;
 import io.gregor.rules.Tally;
 import io.gregor.rules.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.utils.Time;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** What the filter and the commands share: the rules in effect, and the counts. Shared: any thread. */
+/** What the filters and the commands share: the rules in effect, the connections, and the counts. Shared: any thread. */
 @Component(service = Guardrails.class, immediate = true)
 public final class Guardrails implements AutoCloseable {
     /** The columns of {@link #costs}. Each rate of {@link Check} has one. Add new ones at the end. */
@@ -37,7 +38,11 @@ public final class Guardrails implements AutoCloseable {
     }
 
     private static final int MAX_RULES = 100;
+    private static final int CONNECTIONS = 50_000;
 
+    final Recent<String, Connection> connections = new Recent<>(CONNECTIONS);
+    final Time time;
+    final DefaultsLookup defaults;
     final ClusterTally<Cost> costs;
     final ClusterTally<Hit> hits;
     private final PluginMetrics.Counter hitRequests;
@@ -48,8 +53,21 @@ public final class Guardrails implements AutoCloseable {
             @Reference NodeSettings node,
             @Reference PluginMetrics metrics,
             @Reference ClusterState state,
-            @Reference ClusterMetadata metadata) {
-        node.own(Guardrail.PREFIX, values -> {
+            @Reference ClusterMetadata metadata,
+            @Reference ClusterAdmin admin) {
+        this(node, metrics, state, metadata, admin, Time.SYSTEM);
+    }
+
+    Guardrails(
+            NodeSettings node,
+            PluginMetrics metrics,
+            ClusterState state,
+            ClusterMetadata metadata,
+            ClusterAdmin admin,
+            Time time) {
+        this.time = time;
+        defaults = new DefaultsLookup(admin, metadata.nodeId(), time);
+        node.own(StoredRules.PREFIX, values -> {
             List<Guardrail> next = parse(values);
             return () -> rules = next;
         });
@@ -60,13 +78,13 @@ public final class Guardrails implements AutoCloseable {
 
     /** An unchanged rule keeps what its clients have used of their rates. */
     private List<Guardrail> parse(Map<String, String> values) {
-        if (values.size() > MAX_RULES) {
-            throw new ConfigException("rules=" + values.size() + " must be <= " + MAX_RULES);
+        List<Guardrail> stored = StoredRules.read(values);
+        if (stored.size() > MAX_RULES) {
+            throw new ConfigException("rules=" + stored.size() + " must be <= " + MAX_RULES);
         }
-        return RuleJson.parseAll(Guardrail.PREFIX, values, (name, json) -> {
-            Guardrail rule = new Guardrail(name, json);
-            return find(rule.name).filter(same -> same.json.equals(rule.json)).orElse(rule);
-        });
+        return stored.stream()
+                .map(rule -> find(rule.name).filter(rule::isSameAs).orElse(rule))
+                .toList();
     }
 
     List<Guardrail> rules() {
@@ -75,6 +93,10 @@ public final class Guardrails implements AutoCloseable {
 
     Optional<Guardrail> find(String name) {
         return rules.stream().filter(rule -> rule.name.equals(name)).findFirst();
+    }
+
+    Tally.Counts<Cost> costsOf(Client client) {
+        return costs.own().of("", client.principal(), client.family());
     }
 
     void count(Guardrail rule, Client client, Fact fact) {

@@ -22,6 +22,10 @@ final class Rate {
         intervalNs = periodNs / events;
     }
 
+    long intervalNs() {
+        return intervalNs;
+    }
+
     /** Counts an event, and returns how long it must wait. */
     synchronized long delayNs(String client, long nowNs) {
         long debtNs = Math.min(

@@ -134,7 +134,7 @@ class GuardrailTest {
     }
 
     private static Guardrail rule(String fields) {
-        return new Guardrail("r", RuleJson.parse("{" + fields + "}"));
+        return new Guardrail("r", RuleJson.parse("{" + fields + "}"), true);
     }
 
     private static Client client(String id, boolean isPrivileged, boolean hasRight) {

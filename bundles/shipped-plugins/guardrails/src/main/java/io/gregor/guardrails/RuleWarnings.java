@@ -1,0 +1,88 @@
+package io.gregor.guardrails;
+
+import io.gregor.rules.Names;
+import io.gregor.rules.RuleReport;
+import io.gregor.rules.Words;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Tells an operator what else a rule or its change does. Owned by the thread of the command. */
+record RuleWarnings(Guardrail rule, RuleReport report) {
+    /** Warns where the rule is weaker or wider than before. */
+    void ofChange(Guardrail before) {
+        if (rule.mode.compareTo(before.mode) < 0) {
+            warn("is weaker: it no longer " + Words.of(before.mode) + "s");
+        }
+        if (!rule.isAsStrictAs(before)) {
+            warn("is weaker: it no longer demands " + before);
+        }
+        for (String selector : Guardrail.SELECTORS) {
+            boolean exempts = selector.startsWith("except");
+            String change =
+                    "--" + selector + " was " + shown(before, selector) + " and is now " + shown(rule, selector);
+            if (!covers(rule, before, selector)) {
+                warn((exempts ? "is wider: " : "is weaker: ") + change);
+            }
+            if (!covers(before, rule, selector)) {
+                warn((exempts ? "is weaker: " : "is wider: ") + change);
+            }
+        }
+        if (rule.check == before.check && rule.hasNewMeaning && !before.hasNewMeaning) {
+            warn("is wider: it now also judges the cluster's defaults");
+        }
+        if (StoredRules.suitsOlderPlugin(before) && !StoredRules.suitsOlderPlugin(rule)) {
+            warn("no longer holds on a broker that has the plugin of release 0.2");
+        }
+    }
+
+    /** A pattern that fits another pattern's text fits all of its names. */
+    private static boolean covers(Guardrail one, Guardrail other, String selector) {
+        return patterns(other, selector).stream().allMatch(Names.ofTopics(patterns(one, selector))::has);
+    }
+
+    private static List<String> patterns(Guardrail rule, String selector) {
+        List<String> given = rule.json.texts(selector);
+        return given.isEmpty() && !selector.startsWith("except") ? List.of("*") : given;
+    }
+
+    private static String shown(Guardrail rule, String selector) {
+        List<String> patterns = patterns(rule, selector);
+        return patterns.isEmpty() ? "empty" : String.join(" ", patterns);
+    }
+
+    /** Warns of sound use that the rule refuses, and of what it seems to refuse and does not. */
+    void ofEffect(Guardrails guardrails) {
+        if (rule.mode != Guardrail.Mode.REFUSE) {
+            return;
+        }
+        if (rule.check == Check.NO_DELETE
+                && guardrails.rules().stream().noneMatch(other -> other.check == Check.NO_PURGE)) {
+            warn("still lets clients delete the records; add a rule with no-purge");
+        }
+        if (!rule.hasNewMeaning) {
+            warn("is of release 0.2, so it lets defaults pass and makes no exception for Kafka Streams;"
+                    + " give its check again");
+        } else if (rule.check.kind == Check.Kind.RANGE) {
+            ofDefaults(guardrails.defaults.current().join());
+        }
+    }
+
+    private void ofDefaults(TopicDefaults defaults) {
+        if (!defaults.isComplete()) {
+            warn("lets defaults pass that this broker cannot read; its log has the reason");
+        }
+        Consumer<Fact> judge = fact -> {
+            if (rule.forbids(fact)) {
+                warn("refuses " + fact.text() + ", and so each topic that relies on it, as auto-created ones do");
+            }
+        };
+        TopicFacts.created(TopicFacts.withDefaults(""), defaults.created(), defaults, judge);
+        if (defaults.autoCreates()) {
+            TopicFacts.autoCreated("", defaults, judge);
+        }
+    }
+
+    void warn(String text) {
+        report.warn("rule=" + rule.name + " " + text);
+    }
+}
