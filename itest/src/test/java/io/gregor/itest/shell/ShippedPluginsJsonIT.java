@@ -20,6 +20,8 @@ class ShippedPluginsJsonIT {
             "contract:set", " json --rule 'value.amount > 1' --dry-run",
             "contract:show", " json",
             "contract:test", " json",
+            "guardrail:set", " kept --mode observe --dry-run",
+            "guardrail:unset", " kept --dry-run",
             "replica:rebuild", " --dry-run",
             "node:demote", " 1 --dry-run",
             "topic:replicas", " json 1 --dry-run",
@@ -36,6 +38,7 @@ class ShippedPluginsJsonIT {
             shell.json("contract:set json --rule 'value.amount > 0'");
             shell.json("transform:set json cards --mask card --on write");
             shell.json("guardrail:set durable acks-all");
+            shell.json("guardrail:set kept no-delete --mode refuse");
             shell.json("fault:set slow delay=1s --client nobody");
             breakEachRule(node);
 
