@@ -104,10 +104,17 @@ final class PendingChange {
         prepared = change;
     }
 
+    /** Lets go of the preparation. A timer keeps this object, and must not keep the classes of a removed plugin. */
+    @Nullable
+    PreparedParts takePrepared() {
+        PreparedParts taken = prepared;
+        prepared = null;
+        return taken;
+    }
+
     /** Undoes the preparation, if there is one. */
     void undoPrepared() {
-        PreparedParts change = prepared;
-        prepared = null;
+        PreparedParts change = takePrepared();
         if (change != null) {
             change.undo();
         }

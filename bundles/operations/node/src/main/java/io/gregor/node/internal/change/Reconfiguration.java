@@ -340,7 +340,7 @@ final class Reconfiguration {
     private void commit(PendingChange change) {
         pending = null;
         isEchoDue = change.isEchoDue();
-        PreparedParts prepared = change.prepared();
+        PreparedParts prepared = change.takePrepared();
         Map<String, String> failed;
         CompletableFuture<String> report = CompletableFuture.completedFuture("");
         if (prepared == null) {
