@@ -65,6 +65,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A broker serves guarded topics without their plugins. Run gregor status.
+      - alert: GregorGuardrailsMissing
+        expr: kafka_server_gregor_node_guardrails_missing > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} serves clients without the cluster's guard rails. Run gregor status there."
       # A counter appears with its first event, which increase() does not see.
       - alert: GregorTransformSkips
         expr: >-

@@ -5,6 +5,7 @@ import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.plugin.GuardrailWait;
 import io.gregor.internal.resident.node.ReadinessState;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.node.internal.start.OwnReplicas;
@@ -53,6 +54,9 @@ public final class NodeReadiness implements Readiness {
 
     @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable KRaftMetadataCache metadata;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable GuardrailWait guardrails;
 
     /** Called by Declarative Services. */
     @Activate
@@ -111,6 +115,10 @@ public final class NodeReadiness implements Readiness {
         BrokerRegistration broker = image.cluster().broker(config.nodeId());
         if (broker == null || broker.fenced()) {
             return new State(Phase.FENCED, "the controller does not count this broker as alive");
+        }
+        GuardrailWait wait = guardrails;
+        if (wait != null && wait.holdsClients()) {
+            return new State(Phase.STARTING, "waiting for the guard rails of the cluster");
         }
         if (!hasCaughtUp) {
             long behind = new OwnReplicas(image, config.nodeId())

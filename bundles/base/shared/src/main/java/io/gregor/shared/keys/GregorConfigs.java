@@ -20,6 +20,9 @@ public final class GregorConfigs {
     /** Default of {@link #HANDLER_SWAP_TIMEOUT_MS_CONFIG}. */
     public static final long HANDLER_SWAP_TIMEOUT_MS_DEFAULT = 10_000;
 
+    /** How long a starting broker keeps clients waiting for the plugin that enforces the cluster's guard rails. */
+    public static final String GUARDRAILS_WAIT_MS_CONFIG = "gregor.guardrails.wait.ms";
+
     /** The average handler time of a connection's requests below which its processor serves them; 0 for never. */
     public static final String INLINE_REQUEST_MAX_US_CONFIG = "gregor.inline.request.max.us";
 
@@ -156,6 +159,13 @@ public final class GregorConfigs {
                     ConfigDef.Range.atLeast(0),
                     ConfigDef.Importance.LOW,
                     "How long requests wait while their API has no handler, before their connections are" + " closed.")
+            .define(
+                    GUARDRAILS_WAIT_MS_CONFIG,
+                    ConfigDef.Type.INT,
+                    30_000,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "How long a starting broker keeps clients waiting for the cluster's guard rails.")
             .define(
                     INLINE_REQUEST_MAX_US_CONFIG,
                     ConfigDef.Type.INT,
