@@ -153,6 +153,16 @@ public final class NodeJmx implements AutoCloseable {
         beans.invoke(new ObjectName(name), operation, new Object[0], new String[0]);
     }
 
+    /** A line for each loaded class and its loader, after a full collection. */
+    public String classesAfterCollection() throws IOException, JMException {
+        heapAfterCollection();
+        return (String) beans.invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                "vmClassHierarchy",
+                new Object[] {new String[0]},
+                new String[] {String[].class.getName()});
+    }
+
     @Override
     public void close() throws IOException {
         connector.close();

@@ -64,8 +64,8 @@ public record NextRelease(Path directory, String version) {
         return new NextRelease(directory, version).copying("bin", "lib", "bundles", "config");
     }
 
-    /** Adds the shipped plugins, which are large. */
-    NextRelease withPlugins() throws IOException {
+    /** Adds the shipped plugins. */
+    public NextRelease withPlugins() throws IOException {
         return copying("plugins");
     }
 
@@ -132,6 +132,11 @@ public record NextRelease(Path directory, String version) {
         return this;
     }
 
+    /** Has the process end when it has started its plugins. */
+    public NextRelease failingAfterItsPlugins() throws IOException {
+        return activating("handlers-data", HaltingActivator.class, jar -> {});
+    }
+
     /** Has it fail many Produce requests. */
     public NextRelease doingWorse() throws IOException {
         return activating("handlers-data", FailingProduceActivator.class, jar -> {});
@@ -161,6 +166,10 @@ public record NextRelease(Path directory, String version) {
     }
 
     Path jarOf(String bundle) throws IOException {
+        Path shipped = directory.resolve("plugins/" + bundle + ".jar");
+        if (Files.exists(shipped)) {
+            return shipped;
+        }
         try (Stream<Path> files = Files.walk(directory.resolve(bundle.equals("launcher") ? "lib" : "bundles"))) {
             return files.filter(file -> file.getFileName().toString().matches(bundle + "-[0-9].*\\.jar"))
                     .findFirst()

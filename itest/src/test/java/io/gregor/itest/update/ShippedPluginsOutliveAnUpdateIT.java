@@ -7,6 +7,8 @@ import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.shipped.Operator;
+import io.gregor.testkit.Folders;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,13 +26,16 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A contract and a mask hold for each record while all bundles change, and after a start from the update's copy. */
+/** A contract and a mask hold for each record while all bundles and plugins change, and after a start from the update's copy. */
 class ShippedPluginsOutliveAnUpdateIT {
     private final AtomicInteger rounds = new AtomicInteger();
 
     @Test
     void noBadRecordIsStoredAndNoFieldIsShown(@TempDir Path home, @TempDir Path releases) throws Exception {
-        NextRelease next = NextRelease.in(releases, "9.0.1").withPlugins().changing(NextRelease.ALL);
+        NextRelease next = NextRelease.in(releases, "9.0.1")
+                .withPlugins()
+                .changing(NextRelease.ALL)
+                .changing(List.of("contracts", "transforms", "guardrails"));
         Operator operator = new Operator(home);
         try (GregorProcess node = GregorProcess.start(home)) {
             operator.run("plugin:enable contracts");
@@ -40,12 +45,52 @@ class ShippedPluginsOutliveAnUpdateIT {
             operator.run("transform:set orders cards --mask card");
 
             underLoad(node, () -> operator.run("update:apply " + next.directory() + " --for 100ms"));
+            assertThat(operator.run("update:show"))
+                    .contains("contracts 9.0.1: it follows", "transforms 9.0.1: it follows");
             assertThat(node.loggedErrors()).isEmpty();
             node.stop();
             node.restart();
             underLoad(node, () -> operator.run("plugin:enable guardrails"));
 
             assertThat(operator.run("node:show")).containsPattern("version +9.0.1");
+            assertThat(operator.run("update:show")).contains("contracts 9.0.1", "transforms 9.0.1", "guardrails 9.0.1");
+
+            underLoad(node, () -> operator.run("update:undo --for 100ms"));
+            assertThat(operator.run("update:show"))
+                    .contains("contracts", "transforms", "guardrails")
+                    .doesNotContain("9.0.1");
+            assertThat(home.resolve("deploy/guardrails.jar"))
+                    .hasSameBinaryContentAs(GregorProcess.DISTRIBUTION.resolve("plugins/guardrails.jar"));
+        }
+    }
+
+    @Test
+    void brokenCopyLeavesThePreviousOneInServiceAndAnOwnJarIsLeftAlone(@TempDir Path home, @TempDir Path releases)
+            throws Exception {
+        NextRelease next = NextRelease.in(releases, "9.0.1").withPlugins().changing(List.of("faults"));
+        Files.copy(next.jarOf("faults"), Folders.deploy(home).resolve("faults.jar"));
+        next = next.renumbered("9.0.2")
+                .changing(List.of("faults", "contracts"))
+                .changing("transforms", jar -> NextRelease.append(jar, "Import-Package", "not.there"));
+        Operator operator = new Operator(home);
+        List.of("contracts", "transforms").forEach(operator::deploy);
+        try (GregorProcess node = GregorProcess.start(home)) {
+            String apply = "update:apply " + next.directory();
+            assertThat(operator.run(apply + " --dry-run"))
+                    .contains("[io.gregor.contracts, io.gregor.transforms] follow", "[io.gregor.faults] are your own");
+            assertThat(operator.refusal(apply)).contains("bundle=io.gregor.transforms", "not.there");
+            assertThat(operator.run("plugin:list")).doesNotContain("9.0.2");
+
+            node.stop();
+            node.launchFrom(next.directory());
+            node.awaitReady();
+
+            assertThat(operator.run("update:show"))
+                    .contains("contracts 9.0.2: it follows", "faults 9.0.1: it is your own");
+            assertThat(operator.run("node:status --wait")).contains("plugin=io.gregor.transforms: it is not renewed");
+            assertThat(operator.refusal("plugin:enable transforms")).contains("not.there");
+            operator.run("plugin:enable faults");
+            soon().untilAsserted(() -> assertThat(operator.run("update:show")).contains("faults 9.0.2: it follows"));
         }
     }
 

@@ -95,7 +95,7 @@ public final class PluginCommands implements CommandSet {
             name = "plugin:enable",
             example = "plugin:enable contracts --cluster",
             details = "See docs/operate/plugins.md#enable-a-shipped-plugin.")
-    @Descriptor("enables a plugin that comes with Gregor, or updates it to the version of the running release")
+    @Descriptor("enables a plugin that comes with Gregor, which then follows the running release")
     @Arguments({SHIPPED, ON_ALL, RolloutCommands.SKIP, "[--dry-run]: checks the change without applying it"})
     public Details enable(CommandSession session, ParsedArguments words) {
         ShippedPlugin plugin = shipped(words);
@@ -115,19 +115,20 @@ public final class PluginCommands implements CommandSet {
     @Command(
             name = "plugin:disable",
             example = "plugin:disable contracts --cluster",
-            details = "The node refuses this while a topic needs the plugin.")
+            details = "The node refuses this while a topic needs the plugin, or the plugin objects.")
     @Descriptor("disables a plugin that comes with Gregor; its rules stay stored")
     @Arguments({
         SHIPPED,
         ON_ALL,
         RolloutCommands.SKIP,
-        "[--force]: disables it even if topics need it; the broker then stops serving those topics",
+        "[--force]: disables it even if it objects or topics need it; the broker then stops serving those topics",
         "[--dry-run]: checks the change without applying it"
     })
     public Details disable(CommandSession session, ParsedArguments words) {
         ShippedPlugin plugin = shipped(words);
         if (!words.has("--force")) {
             requireUnused(plugin);
+            requireConsent(session, plugin.symbolicName());
         }
         if (words.has("--cluster")) {
             return rollOut(session, Map.of(RolloutKind.REMOVAL, plugin.symbolicName()), words);
@@ -149,6 +150,16 @@ public final class PluginCommands implements CommandSet {
                     + String.join(", ", guarded.subList(0, Math.min(NAMED_TOPICS, guarded.size())))
                     + "; topic:unset their keys filter.* first, or run plugin:disable " + plugin.name() + " --force");
         }
+    }
+
+    private void requireConsent(CommandSession session, String name) {
+        done(
+                session,
+                name,
+                present()
+                        .mayRemove(name)
+                        .thenApply(answer -> new Outcome(
+                                answer.isDone(), Printable.of(answer.text()) + "; --force removes it anyway")));
     }
 
     private Details rollOut(CommandSession session, Map<String, String> change, ParsedArguments words) {
@@ -240,13 +251,21 @@ public final class PluginCommands implements CommandSet {
     @Arguments({
         "NAME: its symbolic name or the name of its file, as in plugin:list",
         "[--cluster]: removes all its versions from all brokers, also from those that come back later",
+        "[--force]: removes it even if it objects or topics need it",
         CONTROLLERS,
         RolloutCommands.SKIP,
         RolloutCommands.DRY_RUN
     })
     public Details remove(CommandSession session, ParsedArguments words) {
         String name = words.word(0);
-        if (cluster.metadata != null && updates != null && text().named(name).size() == 1) {
+        boolean isChecked = !words.has("--force") && (words.has("--cluster") || !hasAnotherVersion(name));
+        if (isChecked) {
+            requireConsent(session, name);
+        }
+        if (isChecked
+                && cluster.metadata != null
+                && updates != null
+                && !text().named(name).isEmpty()) {
             shipped().stream()
                     .filter(one -> one.symbolicName().equals(name) || one.jar().endsWith(name))
                     .forEach(this::requireUnused);
@@ -293,6 +312,16 @@ public final class PluginCommands implements CommandSet {
                         plugin.contains("/") ? Caller.of(session).resolve(plugin) : plugin),
                 words,
                 words.has("--controllers"));
+    }
+
+    /** Whether the removal of one version leaves another that can serve. */
+    private boolean hasAnotherVersion(String name) {
+        return text().named(name).stream()
+                        .limit(1)
+                        .flatMap(one -> text().named(one.name()).stream())
+                        .filter(one -> one.state() != Plugins.State.BROKEN && one.state() != Plugins.State.LEAVING)
+                        .count()
+                > 1;
     }
 
     private Details done(CommandSession session, String subject, CompletableFuture<Outcome> order) {

@@ -7,6 +7,8 @@ import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
+import io.gregor.internal.plugin.GuardrailWait;
+import io.gregor.internal.plugin.Plugins;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.IgnoredGuards;
@@ -50,6 +52,12 @@ public final class StatusCommands implements CommandSet {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ServedMetadata metadata;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Plugins plugins;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable GuardrailWait guardrails;
 
     /** Called by Declarative Services. */
     @Activate
@@ -104,6 +112,10 @@ public final class StatusCommands implements CommandSet {
         Optional.ofNullable(metadata)
                 .flatMap(served -> IgnoredGuards.of(served.image()).alert())
                 .ifPresent(lines::add);
+        Optional.ofNullable(guardrails).flatMap(GuardrailWait::alert).ifPresent(lines::add);
+        Optional.ofNullable(plugins).map(Plugins::list).orElse(List.of()).stream()
+                .filter(one -> one.origin() == Plugins.Origin.OTHER_RELEASE && one.state() == Plugins.State.LIVE)
+                .forEach(one -> lines.add("plugin=" + one.name() + ": " + one.reason()));
         Optional.ofNullable(heap).map(HeapBudget::warnings).ifPresent(lines::addAll);
         Optional.ofNullable(config)
                 .map(LiveConfig::failedKeys)

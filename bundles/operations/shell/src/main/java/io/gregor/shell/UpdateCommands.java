@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.plugin.Updates.Change;
@@ -25,6 +26,7 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.shell.internal.plugin.ShippedPlugin;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,6 +70,9 @@ public final class UpdateCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClusterUpdates cluster;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Plugins plugins;
+
     /** Called by Declarative Services. */
     @Activate
     public UpdateCommands(@Reference Updates updates) {
@@ -78,7 +83,7 @@ public final class UpdateCommands implements CommandSet {
     @Descriptor("shows the running release, the installed one, and the one that update:undo rolls back to")
     @Arguments("[--cluster]: lists the release of every node")
     @JsonNames({
-        "running runningDirectory installed installedDirectory previous previousDirectory progress",
+        "running runningDirectory installed installedDirectory previous previousDirectory plugins progress",
         "--cluster: nodes{node running previous state}"
     })
     public Output show(ParsedArguments words) {
@@ -90,8 +95,16 @@ public final class UpdateCommands implements CommandSet {
         add(details, "running", status.running());
         add(details, "installed", status.installed());
         add(details, "previous", status.previous());
+        List<String> shipped = shippedPlugins();
+        shipped.forEach(line -> details.line("plugin", line));
+        details.with("plugins", shipped);
         return details.add("progress", "progress", Cell.orNone(updates.progress()))
                 .line("cluster", "update:show --cluster lists the release of every node");
+    }
+
+    private List<String> shippedPlugins() {
+        Plugins known = plugins;
+        return known == null ? List.of() : ShippedPlugin.report(known.list());
     }
 
     private Details releases() {
@@ -198,7 +211,11 @@ public final class UpdateCommands implements CommandSet {
                     sends it after status 75; see docs/reference/shell.md#the-socket.""")
     @Descriptor("shows the progress of the cluster update or rolling restart that was started on this node")
     public Details follow(CommandSession session) {
-        return lead(session, cluster()::follow);
+        Details result = lead(session, cluster()::follow);
+        PrintStream console = ProgressWaiter.console(session);
+        shippedPlugins().forEach(line -> console.println(Printable.of("plugin " + line)));
+        console.flush();
+        return result;
     }
 
     @Command(name = "update:abort", example = "update:abort")

@@ -25,6 +25,12 @@ public interface Plugins {
     CompletableFuture<Outcome> keep(String name, String who);
 
     /**
+     * Asks the {@link io.gregor.api.shell.RemovalGuard} services of the serving plugin with this symbolic name or file
+     * name. The outcome is done if none objects. The future never completes exceptionally.
+     */
+    CompletableFuture<Outcome> mayRemove(String name);
+
+    /**
      * Removes a deployed plugin or one on trial. A jar in {@code deploy/} is renamed, so that it is not deployed again.
      * The future completes when the previous behaviour is restored, and never exceptionally.
      */
@@ -47,6 +53,29 @@ public interface Plugins {
      * @param text one line: what was done, or why not and what to do
      */
     record Outcome(boolean isDone, String text) {}
+
+    /** How the code of a plugin relates to the plugins that come with Gregor. */
+    enum Origin {
+        /** The running release has no plugin of this name. */
+        UNRELATED(""),
+        /** It is the running release's copy, whichever release's jar is in {@code deploy/}. */
+        RUNNING_RELEASE(""),
+        /** It is the jar in {@code deploy/}, because the running release's copy is refused or does not start. */
+        OTHER_RELEASE("it is not renewed, because the release's copy cannot be used; plugin:enable says why"),
+        /** The operator has built or renamed it. */
+        OPERATOR("it is your own jar, which releases leave alone; plugin:enable replaces it");
+
+        private final String remark;
+
+        Origin(String remark) {
+            this.remark = remark;
+        }
+
+        /** Why the plugin does not follow the release, and what to do; otherwise empty. */
+        public String remark() {
+            return remark;
+        }
+    }
 
     /** The state of a plugin, as the shell shows it. */
     enum State {
@@ -76,6 +105,7 @@ public interface Plugins {
      * @param services what it offers, a line each: handlers with keys and versions, filters with keys and order, others
      * @param trial the terms and metrics of its trial, in the lines in which they are shown; empty without a trial
      * @param accounts its metrics, by role
+     * @param origin whether it follows the release
      */
     record Plugin(
             String name,
@@ -86,7 +116,8 @@ public interface Plugins {
             String reason,
             List<String> services,
             List<List<Figure>> trial,
-            List<RoleAccount> accounts) {}
+            List<RoleAccount> accounts,
+            Origin origin) {}
 
     /**
      * A term or a metric of a trial. Immutable.

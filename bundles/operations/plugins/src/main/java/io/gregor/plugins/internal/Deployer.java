@@ -14,6 +14,7 @@ import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.deploy.RemovalCheck;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
@@ -86,7 +87,8 @@ public final class Deployer implements Plugins {
         snapshot = state.work().snapshot();
         this.host = host;
         BundleContext context = handover.lasting();
-        parts = DeployerParts.of(Time.SYSTEM, handover, runtime, copies, host::swapTimeoutMs, host::config, state);
+        parts = DeployerParts.of(
+                Time.SYSTEM, handover, runtime, home, copies, host::swapTimeoutMs, host::config, state);
         Stream.of("gregor.dist", "gregor.installed")
                 .map(context::getProperty)
                 .filter(Objects::nonNull)
@@ -240,6 +242,11 @@ public final class Deployer implements Plugins {
                 deployment.remove(name, who, outcome);
             }
         });
+    }
+
+    @Override
+    public CompletableFuture<Outcome> mayRemove(String name) {
+        return command(outcome -> outcome.complete(new RemovalCheck(parts.calls()).ask(deployment.shown(), name)));
     }
 
     private CompletableFuture<Outcome> command(Consumer<CompletableFuture<Outcome>> task) {

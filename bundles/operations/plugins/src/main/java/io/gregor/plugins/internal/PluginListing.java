@@ -2,6 +2,7 @@ package io.gregor.plugins.internal;
 
 import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.plugin.Plugins.Figure;
+import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
@@ -75,10 +76,15 @@ final class PluginListing {
                 isStopped ? State.WAITING : row.state(),
                 row.file(),
                 row.sinceMs(),
-                isStopped ? STOPPED : row.reason(),
+                isStopped
+                        ? STOPPED
+                        : row.reason().isEmpty() && row.state() == State.LIVE
+                                ? row.origin().remark()
+                                : row.reason(),
                 bundle == null ? List.of() : offered(bundle, row.code()),
                 row.trial(),
-                bundle == null ? List.of() : servingStates.accounts(bundle.getBundleId()));
+                bundle == null ? List.of() : servingStates.accounts(bundle.getBundleId()),
+                row.origin());
     }
 
     /** The services that the plugin registers, then the classes that the configuration takes from it. */
@@ -141,7 +147,8 @@ final class PluginListing {
             String reason,
             List<List<Figure>> trial,
             @Nullable Bundle bundle,
-            @Nullable PluginCode code) {
+            @Nullable PluginCode code,
+            Origin origin) {
         static Row of(Bundle manual) {
             boolean isActive = manual.getState() == Bundle.ACTIVE;
             long id = manual.getBundleId();
@@ -156,7 +163,8 @@ final class PluginListing {
                             + " removes it",
                     List.of(),
                     manual,
-                    null);
+                    null,
+                    Origin.UNRELATED);
         }
 
         static Row of(PluginBundle plugin) {
@@ -169,7 +177,8 @@ final class PluginListing {
                     plugin.reason(),
                     plugin.trial(),
                     plugin.bundle(),
-                    plugin.code());
+                    plugin.code(),
+                    plugin.origin());
         }
     }
 }

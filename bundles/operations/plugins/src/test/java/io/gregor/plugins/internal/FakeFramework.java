@@ -78,6 +78,7 @@ public final class FakeFramework {
                 time,
                 new Handover(() -> false, context),
                 runtime,
+                home,
                 copies,
                 () -> 10_000,
                 () -> null,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.RoleAccount;
@@ -31,7 +32,8 @@ class PluginTextTest {
                             List.of(
                                     List.of(new Figure("sharePercent", 30, "share=30%")),
                                     List.of(Figure.of("requests", 100), Figure.of("errors", 4))),
-                            List.of(new RoleAccount("broker", SERVED), new RoleAccount("controller", OTHER))),
+                            List.of(new RoleAccount("broker", SERVED), new RoleAccount("controller", OTHER)),
+                            Plugins.Origin.UNRELATED),
                     plugin("io.example.echo", State.LIVE, ""),
                     plugin("half.jar", State.BROKEN, "it is no jar: copy it again")),
             Map.of(
@@ -78,6 +80,16 @@ class PluginTextTest {
     }
 
     private static Plugin plugin(String name, State state, String reason) {
-        return new Plugin(name, "", state, Path.of("/deploy/a.jar"), 0, reason, List.of(), List.of(), List.of());
+        return new Plugin(
+                name,
+                "",
+                state,
+                Path.of("/deploy/a.jar"),
+                0,
+                reason,
+                List.of(),
+                List.of(),
+                List.of(),
+                Plugins.Origin.UNRELATED);
     }
 }

@@ -181,6 +181,7 @@ public record PluginsState(
             long sinceMs,
             String requestedBy,
             String missingPackage,
+            Plugins.Origin origin,
             @Nullable Bundle bundle,
             @Nullable PluginCode plainCode,
             Set<Mark> marks) {}

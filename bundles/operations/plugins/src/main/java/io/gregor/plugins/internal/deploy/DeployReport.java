@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.Journal.State;
+import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
@@ -43,6 +44,14 @@ public final class DeployReport {
                 next.times(),
                 sinceDropMs,
                 next.reason().isEmpty() ? "" : " reason=" + next.reason());
+        if (next.origin() == Origin.RUNNING_RELEASE) {
+            LOGGER.info("plugin follows the release: plugin={}", next);
+        } else if (next.origin() != Origin.UNRELATED) {
+            LOGGER.warn(
+                    "plugin does not follow the release: plugin={} reason={}",
+                    next,
+                    next.origin().remark());
+        }
         if (!isKnown(next)) {
             note(next.requestedBy(), previous, next, State.APPLIED, "applied: " + next.times());
         }

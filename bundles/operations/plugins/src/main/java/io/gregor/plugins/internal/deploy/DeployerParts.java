@@ -4,6 +4,7 @@ import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.ShippedJars;
 import io.gregor.plugins.internal.switching.ActivatedServices;
 import io.gregor.plugins.internal.switching.BundleInstaller;
 import io.gregor.plugins.internal.switching.BundleSwitch;
@@ -24,6 +25,7 @@ public record DeployerParts(
         Time time,
         PluginCalls calls,
         JarIntake intake,
+        ShippedJars shipped,
         BundleInstaller installer,
         ReadinessCheck readinessCheck,
         HandlerOverrideCheck overrideCheck,
@@ -45,6 +47,7 @@ public record DeployerParts(
             Time time,
             Handover handover,
             ServiceComponentRuntime runtime,
+            Path home,
             Path copies,
             LongSupplier swapTimeoutMs,
             Supplier<@Nullable NodeConfig> config,
@@ -57,10 +60,12 @@ public record DeployerParts(
         RoleServingStates servingStates = new RoleServingStates(state.bound());
         ReplacedPluginDrainer drainer =
                 new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs);
+        JarIntake intake = new JarIntake(copies, state.work().count());
         return new DeployerParts(
                 time,
                 calls,
-                new JarIntake(copies, state.work().count()),
+                intake,
+                new ShippedJars(home, intake, state.releases().known()),
                 installer,
                 readinessCheck,
                 new HandlerOverrideCheck(context, readinessCheck),

@@ -111,7 +111,7 @@ public final class Deployment {
             }
             StepTimes times = new StepTimes(beganNs);
             times.done("check", parts.time().nanoseconds());
-            take(file, taken.get(), times);
+            take(file, parts.shipped().inPlaceOf(file, taken.get()), times);
         } catch (RefusedChangeException why) {
             refuse(file, why);
         } catch (IOException fault) {
@@ -144,7 +144,7 @@ public final class Deployment {
         }
         all.add(plugin);
         if (all.wanted().orElse(null) == plugin) {
-            install(all, plugin, taken);
+            selector.install(all, plugin, taken);
         } else {
             taken.delete();
         }
@@ -162,15 +162,6 @@ public final class Deployment {
                     selector.reconcile(all);
                 }
             }
-        }
-    }
-
-    private void install(PluginVersions all, PluginBundle plugin, JarIntake.CheckedJar taken) throws IOException {
-        try {
-            parts.installer().install(plugin, taken);
-            plugin.times().done("install", parts.time().nanoseconds());
-        } catch (RefusedChangeException why) {
-            selector.broken(all, plugin, why);
         }
     }
 
@@ -268,6 +259,11 @@ public final class Deployment {
     /** Makes this bundle the {@link #stock} of its name. The caller switches to it and drains the previous one. */
     public void replaceStock(PluginBundle next) {
         Objects.requireNonNull(byName.get(next.name())).replaceStock(next);
+    }
+
+    /** Lets a staged version serve in place of the one that has the same file. */
+    public void renew(PluginBundle next) {
+        selector.renew(Objects.requireNonNull(byName.get(next.name())), next);
     }
 
     /** Whether {@link #start} was called. */

@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.jar.JarIntake;
@@ -100,13 +101,28 @@ final class VersionSelector {
         serving.become(reason.isEmpty() ? State.LIVE : State.WAITING, reason, time.milliseconds());
     }
 
+    /** Installs a version whose file has just been checked. */
+    void install(PluginVersions all, PluginBundle plugin, JarIntake.CheckedJar taken) throws IOException {
+        try {
+            parts.installer().install(plugin, taken);
+            plugin.times().done("install", time.nanoseconds());
+        } catch (RefusedChangeException why) {
+            broken(all, plugin, why);
+        }
+    }
+
     /** Installs a superseded version again, from the current content of its file. */
     private boolean install(PluginVersions all, PluginBundle plugin) {
         try {
             JarIntake.CheckedJar taken = parts.intake()
                     .take(plugin.file())
                     .orElseThrow(() -> new RefusedChangeException("it has become incomplete", "copy it there again"));
-            parts.installer().install(plugin, taken);
+            parts.installer()
+                    .install(
+                            plugin,
+                            plugin.origin() == Origin.OTHER_RELEASE
+                                    ? taken.from(Origin.OTHER_RELEASE)
+                                    : parts.shipped().inPlaceOf(plugin.file(), taken));
             return true;
         } catch (RefusedChangeException why) {
             broken(all, plugin, why);
@@ -207,6 +223,14 @@ final class VersionSelector {
         }
     }
 
+    /** Like {@link #keep}, for the version that an update has staged. */
+    void renew(PluginVersions all, PluginBundle next) {
+        PluginBundle previous = all.serving();
+        keep(all, next);
+        next.served();
+        parts.report().serves(next, previous, 0);
+    }
+
     private void removeServing(PluginVersions all) {
         PluginBundle previous = Objects.requireNonNull(all.serving());
         bundleSwitch.goBack(previous, null);
@@ -216,7 +240,7 @@ final class VersionSelector {
     }
 
     /** Marks a version as broken and uninstalls it. The serving version continues. */
-    void broken(PluginVersions all, PluginBundle plugin, RefusedChangeException refusal) {
+    private void broken(PluginVersions all, PluginBundle plugin, RefusedChangeException refusal) {
         RefusedChangeException why = all.serving() == null ? refusal : HeldResources.explain(refusal);
         if (all.candidate() == plugin) {
             all.candidate(null);
@@ -224,5 +248,8 @@ final class VersionSelector {
         bundleSwitch.discard(plugin);
         plugin.broken(why, time.milliseconds());
         parts.report().refused(plugin, why, all.serving());
+        if (plugin.origin() == Origin.RUNNING_RELEASE && all.serving() == null) {
+            plugin.fallBack(time.milliseconds());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.jar;
 
+import io.gregor.internal.plugin.Plugins.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,16 @@ public final class JarIntake {
      * @param copy the private copy; the receiver deletes it
      * @param changedNs when the file, or any file of the folder, was last created, changed or renamed
      */
-    public record CheckedJar(Path copy, BundleManifest manifest, long changedNs) {
+    public record CheckedJar(Path copy, BundleManifest manifest, long changedNs, Origin origin) {
+        public CheckedJar(Path copy, BundleManifest manifest, long changedNs) {
+            this(copy, manifest, changedNs, Origin.UNRELATED);
+        }
+
+        /** The same copy with this origin. */
+        public CheckedJar from(Origin known) {
+            return new CheckedJar(copy, manifest, changedNs, known);
+        }
+
         /** Deletes the copy, if it is still there. */
         public void delete() throws IOException {
             Utils.delete(copy.toFile());
@@ -88,6 +98,13 @@ public final class JarIntake {
                 Utils.delete(copy.toFile());
             }
         }
+    }
+
+    /** Like {@link #take}, but refuses what is incomplete. */
+    public CheckedJar takeComplete(Path file) throws RefusedChangeException, IOException {
+        return take(file)
+                .orElseThrow(() -> new RefusedChangeException(
+                        "file=" + file.getFileName() + " is not a complete jar", "copy it again"));
     }
 
     private Optional<CheckedJar> takeJar(Path file, Path copy) throws RefusedChangeException, IOException {

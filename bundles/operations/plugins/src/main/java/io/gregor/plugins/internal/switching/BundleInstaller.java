@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.switching;
 
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.gregor.internal.context.PluginBeans;
 import io.gregor.internal.context.PluginContext;
 import io.gregor.internal.handover.Handover;
@@ -57,6 +58,7 @@ public final class BundleInstaller {
     /** Installs the jar or folder as a new bundle, next to any other version, and takes over the copy. */
     public void install(PluginBundle plugin, JarIntake.CheckedJar taken) throws RefusedChangeException, IOException {
         registerIsolationHook();
+        plugin.loadedFrom(taken);
         try {
             if (taken.manifest().isPlain()) {
                 Bundle made = install(
@@ -138,6 +140,9 @@ public final class BundleInstaller {
                     bundle.uninstall();
                     PluginBeans.giveBack(loader ->
                             loader.equals(code) || (loader instanceof BundleReference of && of.getBundle() == bundle));
+                    // All bundles share the engine's Jackson, whose cache would keep each class that a plugin has
+                    // mapped.
+                    TypeFactory.defaultInstance().clearCache();
                 }
                 return bundle;
             });

@@ -1,12 +1,14 @@
 package io.gregor.plugins.internal.switching;
 
 import io.gregor.internal.plugin.Plugins.Figure;
+import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.resident.plugins.PluginsState.Mark;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.resident.plugins.PluginsState.PluginVersion;
 import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
+import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -20,7 +22,8 @@ import org.osgi.framework.Bundle;
 /** One version of a plugin, or a bundle of the distribution that a plugin can replace. Owned by the deployer thread. */
 public final class PluginBundle {
     private final String name;
-    private final String version;
+    private String version;
+    private Origin origin = Origin.UNRELATED;
     private final Path file;
     private final long dropOrder;
     private boolean isStock;
@@ -86,6 +89,7 @@ public final class PluginBundle {
         made.sinceMs = left.sinceMs();
         made.requestedBy = left.requestedBy();
         made.missingPackage = left.missingPackage();
+        made.origin = left.origin();
         made.isFileGone = marks.contains(Mark.FILE_GONE);
         made.isOverwritten = marks.contains(Mark.OVERWRITTEN);
         made.hasServed = marks.contains(Mark.HAS_SERVED);
@@ -129,6 +133,7 @@ public final class PluginBundle {
                 sinceMs,
                 requestedBy,
                 missingPackage,
+                origin,
                 bundle,
                 plainCode,
                 marks);
@@ -140,6 +145,7 @@ public final class PluginBundle {
         made.sinceMs = sinceMs;
         made.requestedBy = requestedBy;
         made.code = code;
+        made.origin = origin;
         made.bundle = bundle;
         return made;
     }
@@ -153,7 +159,23 @@ public final class PluginBundle {
         return version;
     }
 
-    /** The jar that it was or will be installed from. */
+    public Origin origin() {
+        return origin;
+    }
+
+    /** Notes what is installed for its file, which for a shipped plugin depends on the release. */
+    void loadedFrom(JarIntake.CheckedJar taken) {
+        version = taken.manifest().version().toString();
+        origin = taken.origin();
+    }
+
+    /** Has a shipped plugin tried again from its own file, after the release's copy has failed. */
+    public void fallBack(long nowMs) {
+        origin = Origin.OTHER_RELEASE;
+        become(State.BEHIND, "", nowMs);
+    }
+
+    /** Its jar or folder. A shipped plugin may be installed from the release's copy instead. */
     public Path file() {
         return file;
     }

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
@@ -20,6 +21,7 @@ import java.util.Map;
 final class PluginContent {
     private static final String FILE = "file";
     private static final String JAR = "jar";
+    private static final String SHIPPED = "shipped";
     private static final long MAX_BYTES = 32L << 20;
 
     private PluginContent() {}
@@ -52,6 +54,17 @@ final class PluginContent {
                     Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
         }
         return new Change(RolloutKind.PLUGIN, name + " " + taken.manifest().version(), content);
+    }
+
+    /** Marks a jar that has come with some release, which the receiver may not know. */
+    static Change asShipped(Change change, BundleManifest running) {
+        Map<String, String> content = new HashMap<>(change.content());
+        content.put(SHIPPED, "true");
+        return new Change(change.kind(), running.symbolicName() + " " + running.version(), content);
+    }
+
+    static boolean isShipped(Change change) {
+        return change.content().containsKey(SHIPPED);
     }
 
     /** Writes the jar or folder into an empty directory, and returns it. */

@@ -10,6 +10,7 @@ import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.jar.ShippedJars;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class PluginRollouts implements RolloutKind {
 
     private final Deployment deployment;
     private final Trials trials;
+    private final ShippedJars shipped;
     private final DeployerQueue deployer;
     private final Path copies;
 
@@ -49,6 +51,7 @@ public final class PluginRollouts implements RolloutKind {
     public PluginRollouts(Deployment deployment, Trials trials, DeployerQueue deployer, Path copies) {
         this.deployment = deployment;
         this.trials = trials;
+        this.shipped = deployment.parts().shipped();
         this.deployer = deployer;
         this.copies = copies;
     }
@@ -102,7 +105,7 @@ public final class PluginRollouts implements RolloutKind {
                 .orElseThrow(() -> new RefusedChangeException(
                         "no live plugin: name=" + name, "give a name from plugin:list, or the absolute path of a jar"));
         Change change = readJar(live.file());
-        if (!change.title().equals(live.name() + " " + live.version())) {
+        if (!PluginContent.isShipped(change) && !change.title().equals(live.name() + " " + live.version())) {
             throw new RefusedChangeException(
                     "file=" + live.file() + " no longer holds the live version " + live.version(),
                     "give the absolute path of a jar");
@@ -115,9 +118,14 @@ public final class PluginRollouts implements RolloutKind {
             throw new RefusedChangeException("no jar: file=" + jar, "give its path on the machine of this node");
         }
         PluginContent.checkSize(jar);
-        JarIntake.CheckedJar taken = take(jar);
+        JarIntake.CheckedJar taken = shipped.takeForDeploy(jar);
         try {
-            return PluginContent.pack(jar, taken);
+            Change change = PluginContent.pack(jar, taken);
+            if (!shipped.isShipped(jar, taken)) {
+                return change;
+            }
+            taken = shipped.inPlaceOf(jar, taken);
+            return PluginContent.asShipped(change, taken.manifest());
         } finally {
             taken.delete();
         }
@@ -131,7 +139,11 @@ public final class PluginRollouts implements RolloutKind {
         return onDeployer(() -> {
             Path directory = Files.createTempDirectory(Files.createDirectories(copies), "rollout");
             try {
-                return new ReceivedJar(directory, PluginContent.unpack(change, directory), terms);
+                Path jar = PluginContent.unpack(change, directory);
+                if (PluginContent.isShipped(change)) {
+                    shipped.remember(jar);
+                }
+                return new ReceivedJar(directory, jar, terms);
             } catch (RefusedChangeException | IOException | RuntimeException refused) {
                 Utils.delete(directory.toFile());
                 throw refused;
@@ -153,12 +165,7 @@ public final class PluginRollouts implements RolloutKind {
     }
 
     private JarIntake.CheckedJar take(Path jar) throws RefusedChangeException, IOException {
-        return deployment
-                .parts()
-                .intake()
-                .take(jar)
-                .orElseThrow(() -> new RefusedChangeException(
-                        "file=" + jar.getFileName() + " is not a complete jar", "copy it again"));
+        return deployment.parts().intake().takeComplete(jar);
     }
 
     private <T> T onDeployer(Step<T> step) {
@@ -207,7 +214,7 @@ public final class PluginRollouts implements RolloutKind {
             this.directory = directory;
             this.jar = jar;
             this.terms = terms;
-            JarIntake.CheckedJar taken = take(jar);
+            JarIntake.CheckedJar taken = shipped.inPlaceOf(jar, take(jar));
             taken.delete();
             String name = taken.manifest().symbolicName();
             String version = taken.manifest().version().toString();
@@ -216,6 +223,7 @@ public final class PluginRollouts implements RolloutKind {
             PluginBundle serving = deployment.serving(name);
             isNeeded = serving == null
                     || serving.isStock()
+                    || serving.origin() != taken.origin()
                     || !serving.version().equals(version)
                     || !PluginFolder.digest(serving.file()).equals(PluginFolder.digest(jar));
             effect = isNeeded

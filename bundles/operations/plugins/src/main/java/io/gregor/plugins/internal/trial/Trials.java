@@ -67,9 +67,7 @@ public final class Trials {
                 throw new RefusedChangeException(
                         "a folder has neither a handler nor a filter that could be tried", "copy it into deploy/");
             }
-            JarIntake.CheckedJar taken = parts.intake()
-                    .take(jar)
-                    .orElseThrow(() -> new RefusedChangeException("it is not a complete jar", "copy it again"));
+            JarIntake.CheckedJar taken = parts.shipped().takeForDeploy(jar);
             var unused =
                     begin(jar, taken, terms, TrialRules.OF_COMMAND, who).begun().thenAccept(outcome::complete);
         } catch (RefusedChangeException why) {
@@ -112,7 +110,7 @@ public final class Trials {
             plugin.requestedBy(who);
             Utils.delete(copy.toFile());
             PluginFolder.copy(taken.copy(), copy);
-            parts.installer().install(plugin, taken);
+            parts.installer().install(plugin, parts.shipped().inPlaceOf(jar, taken));
             isDone = true;
             return new Trial(plugin, copy, terms, rules, who);
         } finally {

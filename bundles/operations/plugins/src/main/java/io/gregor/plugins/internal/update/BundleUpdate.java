@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -83,6 +84,9 @@ final class BundleUpdate {
         try {
             for (Change change : plan.changes()) {
                 install(change.part(), plan.file(change), all);
+            }
+            for (Map.Entry<PluginBundle, Path> plugin : plan.plugins().renewed().entrySet()) {
+                all.waited().add(PluginRenewal.install(deployment, bundles, plugin.getKey(), plugin.getValue()));
             }
             handOver(all.rounds().values(), judge, order.watch());
             begin(all.live());

@@ -24,7 +24,7 @@ import org.osgi.framework.Version;
 record Distribution(Path directory, Version version) {
     private static final List<String> CODE = List.of("bin", "lib", "bundles");
 
-    /** It is copied with a release, but an update does not touch the plugins that were enabled from it. */
+    /** It is copied with a release. Its jars are no parts, since only the enabled ones count: see {@link PluginPlan}. */
     private static final String PLUGINS = "plugins";
 
     private static final Pattern LAUNCHER = Pattern.compile("launcher-(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})(\\D.*)?\\.jar");

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The parts that differ between two releases, and how each can change. Immutable.
@@ -19,7 +20,11 @@ import java.util.TreeSet;
  * @param changes what users notice least comes first
  * @param files the parts of the new release
  */
-record UpdatePlan(List<Change> changes, Map<String, Path> files) {
+record UpdatePlan(List<Change> changes, Map<String, Path> files, PluginPlan plugins) {
+    UpdatePlan(List<Change> changes, Map<String, Path> files) {
+        this(changes, files, PluginPlan.NONE);
+    }
+
     static UpdatePlan between(Distribution running, Distribution next) throws RefusedChangeException, IOException {
         Map<String, Path> before = running.parts();
         Map<String, Path> after = next.parts();
@@ -35,6 +40,16 @@ record UpdatePlan(List<Change> changes, Map<String, Path> files) {
         }
         changes.sort(Comparator.comparing(Change::way));
         return new UpdatePlan(List.copyOf(changes), after);
+    }
+
+    /** The plan for a node with these plugins. */
+    UpdatePlan with(PluginPlan enabled) {
+        return new UpdatePlan(changes, files, enabled);
+    }
+
+    /** The changes of the plugins, and then those of the release's own parts. */
+    List<Change> shown() {
+        return Stream.concat(plugins.changes(), changes.stream()).toList();
     }
 
     /** The new file of a part that is not gone. */

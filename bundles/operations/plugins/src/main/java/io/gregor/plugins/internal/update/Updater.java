@@ -8,6 +8,7 @@ import io.gregor.internal.resident.plugins.PluginsState.Releases;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.trial.Trials;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -177,24 +178,26 @@ public final class Updater implements Updates {
         Distribution running = store.running();
         long beganMs = deployment.parts().time().hiResClockMs();
         progress.set("comparing " + running.version() + " with " + next.version());
-        UpdatePlan plan = UpdatePlan.between(running, next);
+        UpdatePlan plan = UpdatePlan.between(running, next).with(PluginPlan.between(running, next, deployment));
+        String plugins = plan.plugins().remark();
         run.version().complete(next.version().toString());
-        run.changes().complete(plan.changes());
+        run.changes().complete(plan.shown());
         requirePossible(plan, order);
         if (next.isNewerThan(running)) {
             checkSignatures(plan);
         }
         if (order.isDryRun()) {
-            return new Outcome(true, "dry run: " + next.version() + " can be taken over, nothing was changed");
+            return new Outcome(
+                    true, "dry run: " + next.version() + " can be taken over, nothing was changed" + plugins);
         }
         if (order.isByRestart()) {
             store.stage(next);
             note(order, running, next, Journal.State.OTHER, "stored for the restart");
-            return new Outcome(true, "the next start tries " + next.version());
+            return new Outcome(true, "the next start tries " + next.version() + plugins);
         }
         bundles.run(plan, order, () -> store.commit(next));
         String counts = "bundles=" + plan.changes().size() + " tookMs="
-                + (deployment.parts().time().hiResClockMs() - beganMs);
+                + (deployment.parts().time().hiResClockMs() - beganMs) + plugins;
         LOGGER.info("release taken over: version={} instead={} {}", next.version(), running.version(), counts);
         note(order, running, next, Journal.State.APPLIED, "applied: " + counts);
         return new Outcome(
@@ -224,6 +227,13 @@ public final class Updater implements Updates {
 
     /** The other parts have the code that already runs. */
     private void checkSignatures(UpdatePlan plan) throws RefusedChangeException, IOException {
+        for (Map.Entry<PluginBundle, Path> plugin : plan.plugins().renewed().entrySet()) {
+            try {
+                deployment.parts().intake().takeComplete(plugin.getValue()).delete();
+            } catch (RefusedChangeException why) {
+                throw BundleUpdate.naming(plugin.getKey().name(), why);
+            }
+        }
         for (Change change : plan.changes()) {
             try {
                 if (plan.files().containsKey(change.part())) {

@@ -69,6 +69,7 @@ class VersionSnapshotsTest {
                 Handovers.ofStoppingNode(),
                 Fake.of(ServiceComponentRuntime.class, Map.of()),
                 Path.of("unused"),
+                Path.of("unused"),
                 () -> 0,
                 () -> null,
                 PluginsState.empty());

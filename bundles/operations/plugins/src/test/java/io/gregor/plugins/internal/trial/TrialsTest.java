@@ -108,7 +108,14 @@ class TrialsTest {
         ServiceComponentRuntime runtime =
                 Fake.of(ServiceComponentRuntime.class, Map.of("getComponentDescriptionDTOs", List.of()));
         DeployerParts parts = DeployerParts.of(
-                time(), new Handover(() -> false, context), runtime, home, () -> 0, () -> null, PluginsState.empty());
+                time(),
+                new Handover(() -> false, context),
+                runtime,
+                home,
+                home,
+                () -> 0,
+                () -> null,
+                PluginsState.empty());
         Deployment deployment = new Deployment(context, home.resolve("deploy"), parts, () -> true);
         deployment.start();
         return new Trials(deployment);

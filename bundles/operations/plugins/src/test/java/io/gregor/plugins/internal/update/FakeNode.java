@@ -99,7 +99,7 @@ final class FakeNode {
         offer(RequestGate.class, broker, Map.of(Role.PROPERTY, Role.BROKER.property()));
         offer(RequestGate.class, controller, Map.of(Role.PROPERTY, Role.CONTROLLER.property()));
         parts = DeployerParts.of(
-                time, handover, components(), home.resolve("copies"), () -> 0, () -> null, PluginsState.empty());
+                time, handover, components(), home, home.resolve("copies"), () -> 0, () -> null, PluginsState.empty());
         deployment = new Deployment(context, home.resolve("deploy"), parts, () -> true);
         deployment.start();
         bundles = new NewBundles(context, parts);

@@ -53,16 +53,20 @@ public record ShippedPlugin(String name, Path jar, String symbolicName, String a
                 .min(Comparator.comparing(Plugins.Plugin::state))
                 .map(one -> one.state() != Plugins.State.LIVE
                         ? one.state().name().toLowerCase(Locale.ROOT)
-                        : isIn(one.file()) ? "on" : "outdated")
+                        : one.origin() == Plugins.Origin.RUNNING_RELEASE ? "on" : "outdated")
                 .orElse("off");
     }
 
-    private boolean isIn(Path file) {
-        try {
-            return Files.mismatch(file, jar) < 0;
-        } catch (IOException replacedMeanwhile) {
-            return false;
-        }
+    /** A line for each enabled one, with its version and whether it follows the release. */
+    public static List<String> report(List<Plugins.Plugin> deployed) {
+        return deployed.stream()
+                .filter(one -> one.origin() != Plugins.Origin.UNRELATED)
+                .filter(one -> one.state() != Plugins.State.BEHIND && one.state() != Plugins.State.LEAVING)
+                .map(one -> one.name() + " " + one.version() + ": "
+                        + (one.reason().isEmpty() && one.origin() == Plugins.Origin.RUNNING_RELEASE
+                                ? "it follows the release"
+                                : one.reason()))
+                .toList();
     }
 
     /** The topics that are not served without it. The names of its filters begin with its own. */

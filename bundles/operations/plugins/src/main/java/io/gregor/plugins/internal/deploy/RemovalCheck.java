@@ -1,0 +1,63 @@
+package io.gregor.plugins.internal.deploy;
+
+import io.gregor.api.shell.RemovalGuard;
+import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.PluginCalls;
+import java.util.List;
+import java.util.Optional;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.Constants;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceReference;
+
+/** Asks a plugin whether it objects to its removal. Owned by the deployer thread. */
+public record RemovalCheck(PluginCalls calls) {
+    /** Asks the serving one among these plugins that has this symbolic name or file name. */
+    public Outcome ask(List<PluginBundle> plugins, String name) {
+        return plugins.stream()
+                .filter(one -> one.state() == State.LIVE || one.state() == State.WAITING)
+                .filter(one -> one.name().equals(name)
+                        || name.equals(String.valueOf(one.file().getFileName())))
+                .flatMap(one ->
+                        objection(one).map(why -> "plugin=" + one.name() + " objects to its removal: " + why).stream())
+                .findFirst()
+                .map(text -> new Outcome(false, text))
+                .orElse(new Outcome(true, ""));
+    }
+
+    private Optional<String> objection(PluginBundle plugin) {
+        Bundle bundle = plugin.bundle();
+        BundleContext context = bundle == null ? null : bundle.getBundleContext();
+        if (context == null) {
+            return Optional.empty();
+        }
+        try {
+            return calls.call(plugin.name(), "its RemovalGuard", () -> objection(context));
+        } catch (PluginCalls.Stuck stuck) {
+            return Optional.of(stuck.reason());
+        } catch (BundleException | RuntimeException | Error fault) {
+            return Optional.of("its RemovalGuard threw " + fault);
+        }
+    }
+
+    private static Optional<String> objection(BundleContext context) throws InvalidSyntaxException {
+        String own =
+                "(" + Constants.SERVICE_BUNDLEID + "=" + context.getBundle().getBundleId() + ")";
+        for (ServiceReference<RemovalGuard> guard : context.getServiceReferences(RemovalGuard.class, own)) {
+            try {
+                Optional<String> objection =
+                        Optional.ofNullable(context.getService(guard)).flatMap(RemovalGuard::objection);
+                if (objection.isPresent()) {
+                    return objection;
+                }
+            } finally {
+                context.ungetService(guard);
+            }
+        }
+        return Optional.empty();
+    }
+}
