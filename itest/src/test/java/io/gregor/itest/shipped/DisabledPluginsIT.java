@@ -10,6 +10,7 @@ import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.plugins.PluginJar;
 import io.gregor.testkit.Folders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -116,6 +117,17 @@ class DisabledPluginsIT {
         soon().untilAsserted(() -> assertThat(operator.run("plugin:list")).doesNotContain("2.0.0"));
         assertThat(operator.refusal("plugin:remove busy")).contains(objection);
         assertThat(operator.run("plugin:remove busy --force")).contains("now=none");
+    }
+
+    @Test
+    void disablingRemovesTheVersionOnStandbyToo() throws IOException {
+        operator.run("plugin:enable faults");
+        Files.copy(home.resolve("deploy/faults.jar"), home.resolve("deploy/faults-pinned.jar"));
+        soon().untilAsserted(() -> assertThat(operator.run("plugin:list")).contains("behind", "it is your own jar"));
+
+        operator.run("plugin:disable faults");
+
+        soon().untilAsserted(() -> assertThat(operator.run("plugin:list")).doesNotContain("io.gregor.faults"));
     }
 
     /** Always objects. */

@@ -168,9 +168,13 @@ public final class JoiningBroker implements GuardrailWait, PeerOperation, Metada
 
     private boolean runsPlugin() {
         Plugins known = plugins;
-        return known != null
-                && known.list().stream()
-                        .anyMatch(one -> one.name().equals(PLUGIN) && one.state() == Plugins.State.LIVE);
+        try {
+            return known != null
+                    && known.list().stream()
+                            .anyMatch(one -> one.name().equals(PLUGIN) && one.state() == Plugins.State.LIVE);
+        } catch (IllegalStateException uninstalledMeanwhile) {
+            return false;
+        }
     }
 
     private List<Peer> askBrokers() {
@@ -186,8 +190,10 @@ public final class JoiningBroker implements GuardrailWait, PeerOperation, Metada
         return answers.stream().map(CompletableFuture::join).toList();
     }
 
+    /** Never throws or fails, because the checks must go on until they let the clients in. */
     private static CompletableFuture<Peer> ask(Peers peers, int node) {
-        return peers.call(node, OPERATION, new byte[0], CALL_LIMIT)
+        return CompletableFuture.completedFuture(node)
+                .thenCompose(id -> peers.call(id, OPERATION, new byte[0], CALL_LIMIT))
                 .thenApply(answer -> answer[0] == 0 ? Peer.LACKS_IT : Peer.RUNS_IT)
                 .exceptionally(fault -> Peer.SILENT);
     }

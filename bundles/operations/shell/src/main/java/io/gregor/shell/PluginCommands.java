@@ -136,6 +136,12 @@ public final class PluginCommands implements CommandSet {
         if (words.has("--dry-run")) {
             return Details.message("plugin=" + plugin.name() + " would be disabled");
         }
+        for (Plugins.Plugin version : text().named(plugin.symbolicName())) {
+            if (version.state() == Plugins.State.BEHIND) { // it would take over
+                String file = String.valueOf(version.file().getFileName());
+                done(session, file, present().remove(file, caller(session)));
+            }
+        }
         if (!plugin.state(present().list()).equals("off")) {
             done(session, plugin.symbolicName(), present().remove(plugin.symbolicName(), caller(session)));
         }
