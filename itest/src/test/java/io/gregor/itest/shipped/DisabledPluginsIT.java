@@ -64,7 +64,6 @@ class DisabledPluginsIT {
             soon().pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() ->
                             assertThat(copies(jmx)).doesNotHaveDuplicates().hasSizeLessThan(SHIPPED.size()));
-            System.out.println("COPIES " + copies(jmx));
         }
     }
 
