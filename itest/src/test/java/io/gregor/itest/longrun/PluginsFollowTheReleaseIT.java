@@ -28,8 +28,7 @@ class PluginsFollowTheReleaseIT {
     private static final List<String> SHIPPED = List.of("balance", "contracts", "faults", "guardrails", "transforms");
 
     /** Two thirds of the load's records are refused on purpose, and the nodes share a machine. */
-    private static final String ROLL =
-            " --cluster --restart --for 2s --allow-idle --max-errors 100% --max-latency 1000x";
+    private static final String LENIENT = " --for 2s --allow-idle --max-errors 100% --max-latency 1000x";
 
     private static final int JOINING = 4;
 
@@ -58,10 +57,12 @@ class PluginsFollowTheReleaseIT {
                             () -> cluster.shell(id, "guardrail:list").output().contains("durable")));
             try (GuardedLoad load = new GuardedLoad(cluster, orders)) {
                 load.awaitProgress();
-                assertThat(roll("update " + dead, previous, load)).containsPattern("rolled back: .* has not started");
+                assertThat(roll("update " + dead + LENIENT, previous, load))
+                        .containsPattern("rolled back: .* has not started");
                 assertThat(Cluster.BROKERS).anyMatch(id -> cluster.logText(id).contains("plugin follows the release"));
 
-                assertThat(roll("update " + current, current, load)).contains("updated: ", "it follows the release");
+                assertThat(roll("update " + current + LENIENT, current, load))
+                        .contains("updated: ", "it follows the release");
                 operator.run("plugin:disable faults --cluster");
                 operator.run("plugin:enable faults --cluster");
                 operator.run("plugin:enable contracts --cluster");
@@ -79,14 +80,14 @@ class PluginsFollowTheReleaseIT {
     }
 
     private GregorNode node(NodeSpec spec) {
-        return new GregorNode(
-                        spec.with(List.of("gregor.cluster.secret=the-secret-of-this-test")),
-                        () -> spec.id() == JOINING ? current : previous)
-                .supervised();
+        NodeSpec member = spec.with(List.of("gregor.cluster.secret=the-secret-of-this-test"));
+        return spec.id() == JOINING
+                ? new GregorNode(member.with(List.of("gregor.guardrails.wait.ms=600000")))
+                : new GregorNode(member, () -> previous).supervised();
     }
 
     private String roll(String command, Path expected, GuardedLoad load) throws IOException {
-        String output = cluster.gregor(1, command + ROLL).output();
+        String output = cluster.gregor(1, command + " --cluster --restart").output();
         System.out.println(output + "rounds=" + load.awaitProgress());
         for (int id : Cluster.BROKERS) {
             awaitPlugins(id, expected);
