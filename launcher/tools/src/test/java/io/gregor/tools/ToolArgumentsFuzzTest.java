@@ -3,12 +3,11 @@ package io.gregor.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.testing.Fuzzer;
 import io.gregor.tools.check.CheckArguments;
 import io.gregor.tools.demo.DemoArguments;
-import io.gregor.tools.demo.DemoException;
 import io.gregor.tools.format.FormatArguments;
+import io.gregor.tools.options.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class ToolArgumentsFuzzTest {
                 () -> DemoArguments.parse(words, false))) {
             try {
                 parser.run();
-            } catch (InvalidSettingsException | DemoException refusal) {
+            } catch (UsageException refusal) {
                 refusals.add(refusal.getMessage());
             }
         }

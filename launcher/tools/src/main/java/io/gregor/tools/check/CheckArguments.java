@@ -1,12 +1,10 @@
 package io.gregor.tools.check;
 
 import io.gregor.node.internal.config.DefaultFile;
-import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.tools.options.CommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,58 +56,50 @@ public final class CheckArguments {
 
     private CheckArguments() {}
 
-    /** Throws an {@link InvalidSettingsException} for arguments that are not understood. */
+    /** Throws a {@code UsageException} for arguments that are not understood. */
     public static CheckArguments parse(List<String> args) {
         CheckArguments parsed = new CheckArguments();
-        Deque<String> rest = new ArrayDeque<>(args);
-        while (!rest.isEmpty()) {
-            String word = rest.pop();
-            int equals = word.indexOf('=');
-            if (word.startsWith("-") && equals > 0) {
-                rest.push(word.substring(equals + 1));
-                word = word.substring(0, equals);
-            }
-            parsed.take(word, rest);
+        CommandLine line = new CommandLine("check", args);
+        while (line.hasNext()) {
+            parsed.take(line);
         }
-        parsed.validate();
+        parsed.validate(line);
         return parsed;
     }
 
-    private void take(String word, Deque<String> rest) {
+    private void take(CommandLine line) {
+        String word = line.next();
         switch (word) {
-            case "--from-kafka" -> isFromKafka = true;
-            case "--override" -> overrides.add(value(word, rest));
-            case "--pid" -> pid = value(word, rest);
-            case "--kafka-home" -> kafkaHome = Path.of(value(word, rest));
-            case "--bootstrap-server" -> bootstrapServer = value(word, rest);
-            case "--command-config" -> commandConfig = Path.of(value(word, rest));
+            case "--from-kafka" -> {
+                isFromKafka = true;
+                line.optionalValue().ifPresent(path -> takeFile(path, line));
+            }
+            case "--override" -> overrides.add(line.value());
+            case "--pid" -> pid = line.value();
+            case "--kafka-home" -> kafkaHome = Path.of(line.value());
+            case "--bootstrap-server" -> bootstrapServer = line.value();
+            case "--command-config" -> commandConfig = Path.of(line.value());
             default -> {
-                require(!word.startsWith("-"), "unknown option=" + word);
-                require(!hasFile, "only one FILE can be checked, and a setting needs --override");
-                file = Path.of(word);
-                hasFile = true;
+                line.require(!line.isOption(), "unknown option=" + word);
+                takeFile(word, line);
             }
         }
     }
 
-    private void validate() {
-        require(hasFile || !isFromKafka, "--from-kafka needs the FILE with which the Kafka node starts");
-        require(
+    private void takeFile(String path, CommandLine line) {
+        line.require(!hasFile, "only one FILE can be checked, and a setting needs --override");
+        file = Path.of(path);
+        hasFile = true;
+    }
+
+    private void validate(CommandLine line) {
+        line.require(hasFile || !isFromKafka, "--from-kafka needs the FILE with which the Kafka node starts");
+        line.require(
                 isFromKafka || (pid == null && kafkaHome == null && bootstrapServer == null),
                 "--pid, --kafka-home and --bootstrap-server need --from-kafka");
-        require(commandConfig == null || bootstrapServer != null, "--command-config needs --bootstrap-server");
-        require(pid == null || pid.matches("\\d+"), "--pid must be the number of one process");
-        require(kafkaHome == null || Files.isDirectory(kafkaHome), "--kafka-home=" + kafkaHome + " is not a directory");
-    }
-
-    private static String value(String option, Deque<String> rest) {
-        require(!rest.isEmpty() && !rest.getFirst().startsWith("--"), option + " needs a value");
-        return rest.pop();
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new InvalidSettingsException(otherwise + "; see gregor check --help");
-        }
+        line.require(commandConfig == null || bootstrapServer != null, "--command-config needs --bootstrap-server");
+        line.require(pid == null || pid.matches("\\d+"), "--pid must be the number of one process");
+        line.require(
+                kafkaHome == null || Files.isDirectory(kafkaHome), "--kafka-home=" + kafkaHome + " is not a directory");
     }
 }

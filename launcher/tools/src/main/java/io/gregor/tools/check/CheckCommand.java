@@ -2,6 +2,8 @@ package io.gregor.tools.check;
 
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.shared.text.PrintableStream;
+import io.gregor.tools.options.CommandLine;
+import io.gregor.tools.options.UsageException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +24,7 @@ public final class CheckCommand {
     }
 
     static int run(List<String> args, Path home, Map<String, String> environment, PrintStream out, PrintStream err) {
-        if (args.contains("--help") || args.contains("-h")) {
+        if (CommandLine.asksForHelp(args)) {
             out.print(CheckArguments.USAGE);
             return 0;
         }
@@ -30,7 +32,7 @@ public final class CheckCommand {
         try {
             return new NodeCheck(CheckArguments.parse(args), home, environment, errors)
                     .run(PrintableStream.ofLines(out));
-        } catch (InvalidSettingsException refused) {
+        } catch (UsageException | InvalidSettingsException refused) {
             errors.println("gregor check: " + refused.getMessage());
             return 2;
         } catch (RuntimeException fault) {

@@ -1,6 +1,7 @@
 package io.gregor.tools.demo;
 
-import java.util.Iterator;
+import io.gregor.tools.options.CommandLine;
+import io.gregor.tools.options.UsageException;
 import java.util.List;
 
 /**
@@ -29,20 +30,16 @@ public record DemoArguments(int firstPort, boolean stays, boolean isInteractive)
               gregor demo --exit --port 19092
             """;
 
-    /** Throws a {@link DemoException} for an argument that is not understood. */
+    /** Throws a {@link UsageException} for an argument that is not understood. */
     public static DemoArguments parse(List<String> args, boolean isInteractive) {
         int port = 9092;
         boolean stays = isInteractive;
-        for (Iterator<String> rest = args.iterator(); rest.hasNext(); ) {
-            String argument = rest.next();
-            if (argument.equals("--stay") || argument.equals("--exit")) {
-                stays = argument.equals("--stay");
-            } else if (argument.equals("--port")) {
-                port = port(rest.hasNext() ? rest.next() : "");
-            } else if (argument.startsWith("--port=")) {
-                port = port(argument.substring("--port=".length()));
-            } else {
-                throw new DemoException("argument not understood: " + argument + "; see gregor demo --help");
+        for (CommandLine line = new CommandLine("demo", args); line.hasNext(); ) {
+            switch (line.next()) {
+                case "--stay" -> stays = true;
+                case "--exit" -> stays = false;
+                case "--port" -> port = port(line.value());
+                default -> throw line.notUnderstood();
             }
         }
         return new DemoArguments(port, stays, isInteractive);
@@ -51,7 +48,7 @@ public record DemoArguments(int firstPort, boolean stays, boolean isInteractive)
     private static int port(String text) {
         int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > 65_532) {
-            throw new DemoException("--port=" + text + " must be a port from 1 to 65532");
+            throw new UsageException("--port=" + text + " must be a port from 1 to 65532");
         }
         return port;
     }

@@ -1,5 +1,7 @@
 package io.gregor.tools.demo;
 
+import io.gregor.tools.options.CommandLine;
+import io.gregor.tools.options.UsageException;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -16,14 +18,14 @@ public final class DemoCommand {
     }
 
     private static int run(List<String> args, PrintStream out, PrintStream err) throws InterruptedException {
-        if (args.contains("--help") || args.contains("-h")) {
+        if (CommandLine.asksForHelp(args)) {
             out.print(DemoArguments.USAGE);
             return 0;
         }
         try {
             new DemoRun(DemoArguments.parse(args, Boolean.getBoolean("gregor.demo.interactive")), out).run();
             return 0;
-        } catch (DemoException failed) {
+        } catch (UsageException | DemoException failed) {
             err.println("gregor demo: " + failed.getMessage());
             return 1;
         }

@@ -1,9 +1,9 @@
 package io.gregor.tools.format;
 
-import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.tools.options.CommandLine;
+import io.gregor.tools.options.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,14 +78,14 @@ public final class FormatArguments {
 
     private FormatArguments() {}
 
-    /** Parses the arguments. An {@link InvalidSettingsException} says what is wrong. */
+    /** Parses the arguments. A {@link UsageException} says what is wrong. */
     public static FormatArguments parse(List<String> args) {
         FormatArguments parsed = new FormatArguments();
-        Iterator<String> rest = args.iterator();
-        for (boolean isFirst = true; rest.hasNext(); isFirst = false) {
-            String argument = rest.next();
+        CommandLine line = new CommandLine("format", args);
+        for (boolean isFirst = true; line.hasNext(); isFirst = false) {
+            String argument = line.next();
             if (!(isFirst && parsed.takesTask(argument))) {
-                parsed.take(argument, rest);
+                parsed.take(argument, line);
             }
         }
         parsed.checkTogether();
@@ -104,45 +104,32 @@ public final class FormatArguments {
         return true;
     }
 
-    private void take(String argument, Iterator<String> rest) {
-        int equals = argument.startsWith("--") ? argument.indexOf('=') : -1;
-        String option = equals < 0 ? argument : argument.substring(0, equals);
-        Iterator<String> values =
-                equals < 0 ? rest : List.of(argument.substring(equals + 1)).iterator();
+    private void take(String option, CommandLine line) {
         switch (option) {
             case "-h", "--help" -> task = Task.HELP;
             case "-g", "--ignore-formatted" -> isIgnoreFormatted = true;
             case "--unattended" -> isUnattended = true;
             case "-s", "--standalone" -> isStandalone = true;
             case "-N", "--no-initial-controllers" -> isNoInitialControllers = true;
-            case "-t", "--cluster-id" -> clusterId = value(option, values);
-            case "-c", "--config" -> config = Path.of(value(option, values));
-            case "-I", "--initial-controllers" -> initialControllers = value(option, values);
-            case "-r", "--release-version" -> releaseVersion = value(option, values);
-            case "-f", "--feature" -> features.add(value(option, values));
-            case "-S", "--add-scram" -> scram.add(value(option, values));
-            case "--override" -> overrides.add(value(option, values));
-            default ->
-                throw new InvalidSettingsException(
-                        "argument not understood: " + argument + ", see gregor format --help");
+            case "-t", "--cluster-id" -> clusterId = line.value();
+            case "-c", "--config" -> config = Path.of(line.value());
+            case "-I", "--initial-controllers" -> initialControllers = line.value();
+            case "-r", "--release-version" -> releaseVersion = line.value();
+            case "-f", "--feature" -> features.add(line.value());
+            case "-S", "--add-scram" -> scram.add(line.value());
+            case "--override" -> overrides.add(line.value());
+            default -> throw line.notUnderstood();
         }
-    }
-
-    private static String value(String option, Iterator<String> values) {
-        if (!values.hasNext()) {
-            throw new InvalidSettingsException(option + " needs a value, see gregor format --help");
-        }
-        return values.next();
     }
 
     private void checkTogether() {
         int quorums = (isStandalone ? 1 : 0) + (isNoInitialControllers ? 1 : 0) + (initialControllers == null ? 0 : 1);
         if (quorums > 1) {
-            throw new InvalidSettingsException(
+            throw new UsageException(
                     "only one of --standalone, --initial-controllers and --no-initial-controllers can be given");
         }
         if (task == Task.FORMAT && clusterId == null) {
-            throw new InvalidSettingsException(
+            throw new UsageException(
                     "-t CLUSTER_ID is missing: take the id of the cluster that the node belongs to, or a"
                             + " new one from gregor format random-uuid; see gregor format --help");
         }

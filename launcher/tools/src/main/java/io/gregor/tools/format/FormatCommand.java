@@ -2,6 +2,7 @@ package io.gregor.tools.format;
 
 import io.gregor.internal.storage.StorageFaultException;
 import io.gregor.node.internal.config.InvalidSettingsException;
+import io.gregor.tools.options.UsageException;
 import java.io.PrintStream;
 import java.util.List;
 import org.apache.kafka.metadata.storage.FormatterException;
@@ -22,7 +23,7 @@ public final class FormatCommand {
     static int run(List<String> args, PrintStream out, PrintStream err) {
         try {
             return StorageCommands.run(FormatArguments.parse(args), out);
-        } catch (InvalidSettingsException | FormatterException | StorageFaultException refused) {
+        } catch (UsageException | InvalidSettingsException | FormatterException | StorageFaultException refused) {
             err.println("gregor format: " + refused.getMessage());
             return 1;
         } catch (Exception fault) {
