@@ -86,7 +86,7 @@ final class Lease {
         requireHeld();
         brokers.forEach(Node::run);
         await("the brokers to start", () -> {
-            brokers.forEach(Node::checkStarted);
+            brokers.forEach(node -> client.checkStarted(node.id, node.home()));
             client.checkBrokers();
             client.topics().values().forEach(topic -> client.partitions(topic).forEach(partition -> {
                 for (Node node : brokers) {

@@ -1,6 +1,5 @@
 package io.gregor.junit;
 
-import io.gregor.junit.client.NotYetException;
 import io.gregor.testkit.Folders;
 import io.gregor.testkit.FreePorts;
 import io.gregor.testkit.NodeProcess;
@@ -148,10 +147,6 @@ final class Node {
                     process.start(Program.gregor(workspace.distribution()).withEnvironment(JVM), config(), List.of()));
         }
         state = State.RUNNING;
-    }
-
-    void checkStarted() {
-        NotYetException.unless(console().contains("Gregor is ready"), "node=" + id + " is starting");
     }
 
     /** Why the process has ended, if it should run. */

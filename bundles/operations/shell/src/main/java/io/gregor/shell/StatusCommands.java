@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +62,7 @@ public final class StatusCommands implements CommandSet {
             details = "See docs/operate/monitor.md#when-a-node-is-ready.")
     @Descriptor("says whether this node is ready and, if not, why; /readyz gives the same answer")
     @Arguments("[--wait]: waits up to 10 seconds for the node to become ready")
-    @JsonNames("ready phase reason")
+    @JsonNames("ready phase reason obstacle warnings")
     public Details status(CommandSession session, ParsedArguments words) {
         long deadlineNs = System.nanoTime() + (words.has("--wait") ? WAIT.toNanos() : 0);
         ProgressWaiter progress = new ProgressWaiter(
@@ -76,25 +75,25 @@ public final class StatusCommands implements CommandSet {
                     "the node stops");
             state = readiness.state();
         }
-        return new Details()
-                .printLines(text(state))
-                .with("ready", state.isReady())
-                .with("phase", state.phase().text())
-                .with("reason", state.reason().isEmpty() ? null : state.reason());
+        return details(state);
     }
 
-    /** The state comes last, and {@code ready} stands alone there: {@code gregor status} reads that line. */
-    private String text(State state) {
-        if (state.isReady()) {
-            return warnings().stream().map(line -> Printable.of(line) + "\n").collect(Collectors.joining())
-                    + state.text();
-        }
-        return state.text()
-                + Optional.ofNullable(member)
-                        .filter(known -> state.phase() == Phase.STARTING)
-                        .flatMap(QuorumMember::obstacle)
-                        .map(line -> "; " + Printable.of(line))
-                        .orElse("");
+    /** The state comes last, and {@code ready} stands alone there: {@code gregor status} of release 0.2 reads that line. */
+    private Details details(State state) {
+        List<String> warnings =
+                state.isReady() ? warnings().stream().map(Printable::of).toList() : List.of();
+        Optional<String> obstacle = Optional.ofNullable(member)
+                .filter(known -> state.phase() == Phase.STARTING)
+                .flatMap(QuorumMember::obstacle)
+                .map(Printable::of);
+        Details details = new Details();
+        warnings.forEach(details::print);
+        return details.print(state.text() + obstacle.map(line -> "; " + line).orElse(""))
+                .with("ready", state.isReady())
+                .with("phase", state.phase().text())
+                .with("reason", state.reason().isEmpty() ? null : state.reason())
+                .with("obstacle", obstacle.orElse(null))
+                .with("warnings", warnings);
     }
 
     /** What is wrong with a node that is ready. */

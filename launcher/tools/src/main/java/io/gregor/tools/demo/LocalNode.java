@@ -2,6 +2,7 @@ package io.gregor.tools.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gregor.tools.status.StatusProbe;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -35,6 +36,9 @@ final class LocalNode {
     private final Path config;
     private final Path console;
     private volatile @Nullable Process process;
+
+    /** Whether the current process has opened its listeners. Only the main thread uses it. */
+    private boolean hasOpened;
 
     LocalNode(int id, int port, Path folder) {
         this.id = id;
@@ -94,6 +98,7 @@ final class LocalNode {
                 distribution.resolve("bin/gregor").toString(), "start", config.toString(), "--home", home.toString());
         builder.environment().keySet().removeIf(variable -> variable.matches(DROPPED_VARIABLES));
         builder.environment().merge("GREGOR_OPTS", JVM_OPTIONS, (given, ours) -> ours + " " + given);
+        hasOpened = false;
         process = builder.redirectErrorStream(true)
                 .redirectOutput(console.toFile())
                 .start();
@@ -103,9 +108,10 @@ final class LocalNode {
         return process != null;
     }
 
-    /** Reads the node's own output, since another program may have taken its port. */
+    /** Whether it takes requests, also while it catches up. Asks its shell, since another program may have taken its port. */
     boolean isReady() {
-        return isStarted() && output().contains("Gregor is ready");
+        hasOpened = isStarted() && (hasOpened || StatusProbe.ask(home).phase().hasStarted());
+        return hasOpened;
     }
 
     /** Throws if the node has ended without being killed. */

@@ -11,7 +11,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The shell's socket of a node. Each command has a connection of its own. Immutable.
@@ -60,13 +65,31 @@ public record NodeSocket(Path path, String directory) {
     }
 
     /** A command's status, and its output followed by its errors. */
-    record Reply(int status, List<String> lines) {}
+    public record Reply(int status, List<String> lines) {}
 
     Reply ask(List<String> arguments) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(bytes, true, UTF_8);
         int status = send(arguments, both, both);
         return new Reply(status, bytes.toString(UTF_8).lines().toList());
+    }
+
+    /** Sends a command and collects its reply. A node that hangs causes an {@link IOException} after the limit. */
+    public Reply ask(List<String> arguments, Duration limit) throws IOException {
+        FutureTask<Reply> call = new FutureTask<>(() -> ask(arguments));
+        new Thread(call, "gregor-shell-call").start();
+        try {
+            return call.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof IOException fault ? fault : new IOException(failed);
+        } catch (TimeoutException late) {
+            throw new IOException("no answer within seconds=" + limit.toSeconds(), late);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the wait for an answer was interrupted", interrupted);
+        } finally {
+            call.cancel(true); // the interrupt closes the connection
+        }
     }
 
     /** The message for a fault of {@link #send}. */

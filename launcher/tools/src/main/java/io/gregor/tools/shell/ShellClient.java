@@ -17,19 +17,27 @@ public final class ShellClient {
     /** Takes the words of a command, or one command line. Without arguments, reads lines from standard input. */
     public static void main(String[] args) {
         Path home = Path.of(System.getProperty("gregor.home", "."));
+        System.exit(run(
+                home,
+                List.of(args),
+                new PrintStream(System.out, true, UTF_8),
+                new PrintStream(System.err, true, UTF_8)));
+    }
+
+    /** Does what {@code gregor shell} does with these arguments, and returns its exit status. */
+    public static int run(Path home, List<String> arguments, PrintStream out, PrintStream err) {
         NodeSocket node = NodeSocket.of(home).in(System.getProperty("user.dir", ""));
-        PrintStream err = new PrintStream(System.err, true, UTF_8);
-        Session session = new Session(node, System.in, new PrintStream(System.out, true, UTF_8), err);
+        Session session = new Session(node, System.in, out, err);
         int status = 1;
         try {
-            status = session.run(List.of(args), Boolean.getBoolean("gregor.shell.terminal"));
+            status = session.run(arguments, Boolean.getBoolean("gregor.shell.terminal"));
         } catch (IOException fault) {
             err.println(node.unreachable(fault));
         }
         if (status == 1) {
             awaitFailure(home).ifPresent(why -> err.println("gregor: the node has ended: " + why));
         }
-        System.exit(status);
+        return status;
     }
 
     /** If the node has failed, waits for the end of its process, which locks the file, and returns the reason. */

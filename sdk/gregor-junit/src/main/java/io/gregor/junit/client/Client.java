@@ -36,6 +36,9 @@ public interface Client {
     /** Runs a command that lists something, and returns the cells by their names in JSON. */
     List<Map<String, String>> rows(Path home, String command);
 
+    /** Succeeds if the node has opened its listeners. */
+    void checkStarted(int nodeId, Path home);
+
     /** Succeeds if each running broker knows all that run. */
     void checkBrokers();
 

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.junit.client.Client;
 import io.gregor.junit.client.NotYetException;
 import io.gregor.tools.shell.NodeSocket;
+import io.gregor.tools.status.NodeStatus;
+import io.gregor.tools.status.StatusProbe;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -86,6 +88,13 @@ public final class WireClient implements Client {
         } catch (IOException malformed) {
             throw new UncheckedIOException(malformed);
         }
+    }
+
+    @Override
+    public void checkStarted(int nodeId, Path home) {
+        NodeStatus status = StatusProbe.ask(home);
+        NotYetException.unless(
+                status.phase().hasStarted(), "node=" + nodeId + " is " + String.join("; ", status.lines()));
     }
 
     @Override

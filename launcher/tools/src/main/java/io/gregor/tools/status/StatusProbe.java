@@ -1,0 +1,36 @@
+package io.gregor.tools.status;
+
+import io.gregor.tools.shell.NodeSocket;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks a node of any release for its status. Immutable. */
+public final class StatusProbe {
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final NodeStatus SILENT = new NodeStatus(Phase.NOT_READY, "its shell does not answer");
+
+    private StatusProbe() {}
+
+    /** Call it for a home whose process runs. It waits up to 20 seconds for an answer. */
+    public static NodeStatus ask(Path home) {
+        NodeSocket node = NodeSocket.of(home);
+        if (!Files.exists(node.path())) {
+            return new NodeStatus(Phase.STARTING_OR_STOPPING, "its shell is not open");
+        }
+        try {
+            Optional<NodeStatus> status = StatusJson.read(
+                    node.ask(List.of("node:status", "-o", "json"), LIMIT).lines());
+            if (status.isPresent()) {
+                return status.get();
+            }
+            NodeSocket.Reply text = node.ask(List.of("node:status"), LIMIT);
+            return text.status() == 0 ? WordedStatus.read(text.lines()) : SILENT;
+        } catch (IOException unanswered) {
+            return SILENT;
+        }
+    }
+}
