@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tools</artifactId>
-  <description>The commands that never run in a node: gregor check, format, demo and shell. A plain jar.</description>
+  <description>The commands that never run in a node: all of gregor but start and stop, and the hooks of the chart. A plain jar.</description>
 
   <dependencies>
     <!-- bin/gregor takes these from lib/, bundles/ and tools/, for all commands but shell. -->

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # bin/gregor sets dist and home
 # Sourced by bin/gregor: finds Java, and derives the JVM's options from the environment.
 
 # The variables that every JVM reads by itself.

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # bin/gregor sets dist and home
 # Sourced by bin/gregor: chooses the release that starts, and starts a node again.
 # docs/internals/updates.md describes the files in updates/ of the home.
 
@@ -7,10 +7,10 @@ restart_status=75
 # Runs `gregor start` until the node is stopped, or fails within its first half minute with no release to fall back on.
 supervise() {
   local child='' is_stopped='' result began
-  trap 'is_stopped=true; kill -TERM $child 2>/dev/null || true' TERM INT
+  trap 'is_stopped=true; kill -TERM $child 2>/dev/null || true' TERM INT HUP
   while :; do
     began=$SECONDS
-    GREGOR_SUPERVISED=true "$BASH" "$0" start --home "$home" "$@" &
+    GREGOR_SUPERVISED=true GREGOR_SUPERVISOR_PID=$$ "$BASH" "$0" start --home "$home" "$@" &
     child=$!
     [[ -z $is_stopped ]] || kill -TERM "$child"
     # A signal ends the wait before the node ends.

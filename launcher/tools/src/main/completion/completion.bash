@@ -27,7 +27,9 @@ _gregor() {
     return
   fi
   if [[ ${words[1]} != shell ]]; then
-    if [[ $current == -* || ${words[1]} == completion ]]; then
+    if [[ ${words[${#words[@]} - 2]} =~ ^(-o|--output)$ ]]; then
+      [[ json != "$current"* ]] || COMPREPLY=(json)
+    elif [[ $current == -* || ${words[1]} == completion ]]; then
       for word in $(_gregor_options "${words[1]}" "$program"); do
         [[ $word != "$current"* ]] || COMPREPLY+=("$word")
       done

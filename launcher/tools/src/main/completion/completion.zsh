@@ -38,6 +38,7 @@ _gregor() {
     completion) compadd bash zsh; return ;;
     shell) ;;
     *)
+      [[ ${typed[-2]} != (-o|--output) ]] || { compadd json; return }
       [[ $PREFIX == -* ]] || { _files; return }
       compadd -- ${(fu)"$("$program" "${typed[2]}" --help 2>/dev/null </dev/null | grep -oE -- '(^|[[ ])--[a-z][a-z-]*' | tr -d '[ ')"}
       return

@@ -2,6 +2,7 @@ package io.gregor.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,13 +41,7 @@ class StartScriptTest {
     }
 
     private void writeScripts(String distribution) throws IOException {
-        for (String script : List.of(
-                "gregor",
-                "gregor-jvm.sh",
-                "gregor-operate.sh",
-                "gregor-restart.sh",
-                "gregor-update.sh",
-                "gregor-watch.sh")) {
+        for (String script : List.of("gregor", "gregor-jvm.sh", "gregor-restart.sh")) {
             write(distribution + "/bin/" + script, Files.readString(Path.of("src/main/bin", script)));
         }
     }
@@ -171,7 +166,7 @@ class StartScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shell help", "format info", "version"})
+    @ValueSource(strings = {"shell help", "format info", "version", "status", "watch"})
     void toolsDoNotLoadTheNodesAgent(String tool) throws Exception {
         assertThat(run("JAVA_TOOL_OPTIONS=-javaagent:a.jar KAFKA_OPTS=-javaagent:a.jar gregor " + tool))
                 .contains("status=0")
@@ -260,13 +255,13 @@ class StartScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"start", "stop", "shell"})
-    void saysThatAHomeIsClosedToThisUser(String command) throws Exception {
+    @CsvSource({"start, 1", "stop, 1", "shell, 1", "drain, 1", "status, 4"})
+    void saysThatAHomeIsClosedToThisUser(String command, int status) throws Exception {
         String setup = "chmod -R a+rX .; mkdir -m 755 node; mkdir -m 600 node/run;"
                 + " [ $EUID != 0 ] || user='setpriv --reuid=65534 --clear-groups';";
 
         assertThat(run(setup + " $user gregor " + command + " --home node"))
-                .endsWith("status=1")
+                .endsWith("status=" + status)
                 .first()
                 .asString()
                 .startsWith("gregor: permission denied: directory=" + root + "/node/run");
@@ -311,6 +306,24 @@ class StartScriptTest {
         assertThat(run("gregor start --supervise --home node"))
                 .endsWith("status=1")
                 .filteredOn("supervised=true"::equals)
+                .hasSize(2);
+    }
+
+    /** Under nohup, which the test's own process may be, both ignore the signal. */
+    @Test
+    void supervisorTakesItsNodeAlongAtAHangup() throws Exception {
+        assumeThat(run("sh -c 'kill -HUP $$'")).endsWith("status=129");
+        write(
+                "jdk/bin/java",
+                """
+                #!/bin/sh
+                trap 'kill $!; echo stopped; exit 143' TERM
+                sleep 30 >/dev/null 2>&1 &
+                kill -HUP $GREGOR_SUPERVISOR_PID
+                wait""");
+
+        assertThat(run("gregor start --supervise --home node"))
+                .startsWith("stopped")
                 .hasSize(2);
     }
 

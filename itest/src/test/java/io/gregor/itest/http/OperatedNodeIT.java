@@ -183,6 +183,7 @@ class OperatedNodeIT {
         assertThat(Probe.get(HTTP + "/livez")).isEqualTo("200 alive");
         assertThat(RawClient.responds(PORT)).isFalse();
         assertThat(gregor("status").status()).isEqualTo(150);
+        assertThat(gregor("status", "-o", "json").output()).startsWith("{\"ready\":false,\"phase\":\"draining\",");
 
         assertThat(gregor("stop").status()).isZero();
         assertThat(gregor("status").status()).isEqualTo(3);

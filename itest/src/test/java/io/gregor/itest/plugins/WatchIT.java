@@ -29,18 +29,20 @@ class WatchIT {
         Files.createDirectory(project.resolve("target"));
         Files.createFile(project.resolve("pom.xml"));
         Files.setPosixFilePermissions(
-                Files.writeString(project.resolve("mvnd"), "#!/bin/sh\ncp src/main/watched.jar target/\n"),
+                Files.writeString(
+                        project.resolve("mvnd"), "#!/bin/sh\necho $_JAVA_OPTIONS\ncp src/main/watched.jar target/\n"),
                 PosixFilePermissions.fromString("rwx------"));
         Folders.protect(project);
         ProcessBuilder command = Program.gregor(GregorProcess.DISTRIBUTION)
                 .command(List.of("watch", "--home", node.home().toString()));
         command.environment().put("PATH", project + ":" + System.getenv("PATH"));
+        command.environment().put("_JAVA_OPTIONS", "-XX:+UseG1GC -Dfor=maven");
         Process watch = command.directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(project.resolve("output").toFile())
                 .start();
         try {
-            awaitOutput("the build has failed");
+            awaitOutput("(?s)-Dfor=maven.*the build has failed");
             VersionPlugin.jar("1.0.0").writeTo(source);
             awaitOutput("1.0.0 +live");
             VersionPlugin.jar("2.0.0").imports("com.example.a", "com.example.b").writeTo(source);

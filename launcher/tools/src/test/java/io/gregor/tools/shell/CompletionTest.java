@@ -55,6 +55,11 @@ class CompletionTest {
                 .contains(commands.stream().map(command -> "'" + command + ":").toList());
     }
 
+    @Test
+    void bashCompletesTheOutputFormat() throws Exception {
+        assertThat(bash("gregor status -o ", "")).containsExactly("json");
+    }
+
     private List<String> wordsBefore(String line) {
         return new Completion(new NodeSocket(directory))
                 .parse(line.replace("^", ""), line.indexOf('^'), Parser.ParseContext.COMPLETE)
