@@ -182,18 +182,62 @@ has_three_nodes() {
 }
 
 chart_scales() {
-  local before
+  local before volume
   before=$(processes)
   step "grows to four nodes, and balances"
   prints 'applied: pods=4' upgrade --set replicas=4
   equal '[[0,1,2,3],[3]]' "$(layout)"
+  chart_takes_back_a_scale_down
+  step "empties and unregisters the fourth"
+  volume=$(home_of gregor-3)
+  shrinks_by upgrade --set replicas=3
+  step "grows again, and fills the decommissioned broker on its retained volume"
+  prints 'node:restore 3' upgrade --set replicas=4
+  equal "$volume" "$(home_of gregor-3)"
+  equal '[[0,1,2,3],[3]]' "$(layout)"
   step "empties and unregisters the fourth in a rollback"
-  prints 'node:decommission 3' helm rollback gregor --timeout 15m
+  shrinks_by helm rollback gregor --timeout 15m
+  equal "$before" "$(processes)"
+  load_goes_on
+}
+
+# shrinks_by COMMAND...
+shrinks_by() {
+  prints 'node:decommission 3' "$@"
   equal '[[0,1,2],[3]]' "$(layout)"
   eventually has_three_nodes
   eventually nodes_have .status.phase 'Running Running Running'
-  equal "$before" "$(processes)"
-  load_goes_on
+}
+
+is_leaving() {
+  [[ $(on gregor-0 balance:list) == *leaving* ]]
+}
+
+# Lets the deadline of a Job pass.
+expire() {
+  local job=/apis/batch/v1/namespaces/streams/jobs/$1
+  kubernetes "$job" | jq '.spec.activeDeadlineSeconds = 1' | kubernetes "$job" -X PUT -d @-
+}
+
+chart_takes_back_a_scale_down() {
+  local changing
+  step "cancels an unfinished scale-down in a rollback, and restores the broker"
+  on gregor-0 balance:pause >/dev/null
+  refuses 'UPGRADE FAILED' upgrade --set replicas=3 &
+  changing=$!
+  eventually is_leaving
+  eventually expire gregor-before
+  wait "$changing"
+  rm gregor-before-*.log
+  prints '^balance:cancel' helm rollback gregor --timeout 15m &
+  changing=$!
+  eventually sh -c 'grep -q "^node:restore 3" gregor-before-*.log'
+  on gregor-0 balance:resume >/dev/null
+  wait "$changing"
+  ! is_leaving || fail "a broker is still leaving"
+  equal '[[0,1,2,3],[3]]' "$(layout)"
+  # The controller would refuse this if the broker were still cordoned.
+  on gregor-0 topic:create everywhere --replication-factor 4 --dry-run >/dev/null
 }
 
 chart_replaces_a_volume() {

@@ -1,10 +1,15 @@
 package io.gregor.tools.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gregor.tools.status.NodeStatus;
+import io.gregor.tools.status.Phase;
+import io.gregor.tools.status.StatusJson;
+import io.gregor.tools.status.WordedStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -36,12 +41,7 @@ record AfterChange(Release release, long watchMs) {
         for (int id : turns()) {
             change(id, revision, files.at("/data/checksum").asText());
         }
-        if (files.at("/metadata/annotations/" + Release.BALANCE).asText().equals("due")) {
-            if (files.at("/data/shipped-plugins").asText().lines().anyMatch("balance"::equals)) {
-                release.order("cluster:balance");
-            }
-            release.api().annotate(release.configMap(), Release.BALANCE, "done");
-        }
+        new Scaling(release).finish();
         release.out().println("applied: pods=" + release.replicas());
     }
 
@@ -72,11 +72,22 @@ record AfterChange(Release release, long watchMs) {
         if (pod.uid().isEmpty() || pod.unready().isEmpty() || pod.revision().equals(revision)) {
             return "";
         }
-        String state = pod.isRunning() ? release.run(id, "gregor status").out() : "";
-        if (!pod.isRunning() || state.startsWith("starting:")) {
+        Phase phase = pod.isRunning() ? phase(id) : Phase.NOT_RUNNING;
+        if (!pod.isRunning() || phase == Phase.STARTING) {
             delete(pod, "it does not serve, and its template has changed");
         }
-        return state.startsWith("starting or stopping") ? "pod=" + pod.name() + " starts or stops" : "";
+        return phase == Phase.STARTING_OR_STOPPING ? "pod=" + pod.name() + " starts or stops" : "";
+    }
+
+    /** The pod may still have the image of a release whose {@code gregor status} prints no JSON. */
+    private Phase phase(int id) throws IOException, InterruptedException {
+        Optional<NodeStatus> status = StatusJson.read(
+                release.run(id, "gregor status -o json").out().lines().toList());
+        if (status.isPresent()) {
+            return status.get().phase();
+        }
+        return WordedStatus.read(release.run(id, "gregor status").out().lines().toList())
+                .phase();
     }
 
     private void change(int id, String revision, String checksum) throws IOException, InterruptedException {
@@ -161,7 +172,25 @@ record AfterChange(Release release, long watchMs) {
         if (check.status() == MISUSED && check.reason().contains("--when-safe")) {
             return neededByOlderRelease(id);
         }
-        return check.status() == 0 ? "" : "node " + id + " cannot be spared: " + check.reason();
+        return check.status() == 0 ? reserve(id) : notSpared(id, check);
+    }
+
+    /** The pod's {@code preStop} reserves the stop too, but it cannot take a deletion back if another node was quicker. */
+    private String reserve(int id) throws IOException, InterruptedException {
+        ExecStream.Result grant = release.run(id, "gregor shell node:spare --reserve");
+        if (grant.status() != 0 && grant.status() != MISUSED) {
+            return notSpared(id, grant);
+        }
+        say(
+                release.pod(id),
+                grant.status() == 0
+                        ? grant.out().strip()
+                        : "its release cannot reserve the stop, so stop no other node meanwhile");
+        return "";
+    }
+
+    private static String notSpared(int id, ExecStream.Result refusal) {
+        return "node " + id + " cannot be spared: " + refusal.reason();
     }
 
     /**

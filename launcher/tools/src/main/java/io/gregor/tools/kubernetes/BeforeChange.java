@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Prepares the running cluster for new values, or refuses them. It can be repeated. Owned by the main thread. */
 record BeforeChange(Release release, String controllers) {
@@ -31,11 +28,7 @@ record BeforeChange(Release release, String controllers) {
         int nodes = (int) present.properties().stream()
                 .filter(file -> file.getKey().endsWith(".properties"))
                 .count();
-        if (nodes > release.replicas()) {
-            decommission(nodes, present.path("shipped-plugins").asText());
-        } else if (nodes > 0 && nodes < release.replicas()) {
-            release.api().annotate(release.configMap(), Release.BALANCE, "due");
-        }
+        new Scaling(release).prepare(nodes);
     }
 
     /** A template cannot keep a random value under Argo CD, which has no {@code lookup}. */
@@ -50,29 +43,5 @@ record BeforeChange(Release release, String controllers) {
                                 Map.of("name", release.name() + "-cluster"),
                                 "stringData",
                                 Map.of("GREGOR_CLUSTER_SECRET", HexFormat.of().formatHex(secret))));
-    }
-
-    /** A pod that has never been scheduled has no broker. */
-    private void decommission(int nodes, String plugins) throws IOException, InterruptedException {
-        if (plugins.lines().noneMatch("balance"::equals)) {
-            throw new IllegalStateException("replicas=" + release.replicas()
-                    + " would delete nodes with their data; first upgrade with replicas=" + nodes
-                    + " and balance among the shippedPlugins");
-        }
-        release.awaitNo(() -> release.unreadyBeside(-1));
-        String brokers = release.output(0, "gregor shell node:list -o json");
-        List<Integer> registered = ApiServer.JSON.readTree(brokers).findValues("node").stream()
-                .map(JsonNode::asInt)
-                .toList();
-        if (!registered.contains(0)) {
-            throw new IOException("node:list does not show the nodes");
-        }
-        String surplus = IntStream.range(release.replicas(), nodes)
-                .filter(registered::contains)
-                .mapToObj(id -> " " + id)
-                .collect(Collectors.joining());
-        if (!surplus.isEmpty()) {
-            release.order("node:decommission" + surplus);
-        }
     }
 }

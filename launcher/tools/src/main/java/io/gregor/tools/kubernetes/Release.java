@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.utils.Time;
 
 /**
@@ -12,9 +13,6 @@ import org.apache.kafka.common.utils.Time;
  * @param name of the StatefulSet and the ConfigMap
  */
 record Release(Kubernetes api, String name, int replicas, PrintStream out, Time time) {
-    /** On the ConfigMap: {@code due} from before new nodes come until they have their share. */
-    static final String BALANCE = "gregor-balance";
-
     private static final long POLL_MS = 1_000;
 
     /** Returns what is still in the way, or an empty text. */
@@ -48,22 +46,14 @@ record Release(Kubernetes api, String name, int replicas, PrintStream out, Time 
         return result.out();
     }
 
-    /** Has a ready node carry out an order of the plugin {@code balance}, after the one under way. */
-    void order(String command) throws IOException, InterruptedException {
+    /** The number of a pod that is ready. */
+    Optional<Integer> readyPod() throws IOException, InterruptedException {
         for (int id = 0; id < replicas; id++) {
-            Pod pod = pod(id);
-            if (pod.unready().isEmpty()) {
-                out.println(command);
-                run(id, "gregor shell balance:wait");
-                ExecStream.Result result =
-                        api.exec(pod.name(), List.of("gregor", "shell", command + " --wait"), out::print);
-                if (result.status() != 0) {
-                    throw new IllegalStateException(command + " has failed: " + result.reason());
-                }
-                return;
+            if (pod(id).unready().isEmpty()) {
+                return Optional.of(id);
             }
         }
-        throw new IOException("no pod is ready for " + command);
+        return Optional.empty();
     }
 
     /** Why a pod other than this one is not ready; empty if all are. */

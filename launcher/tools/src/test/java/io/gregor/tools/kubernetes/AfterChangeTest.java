@@ -19,7 +19,9 @@ class AfterChangeTest {
     private static final String COUNTS = "gregor drain --dry-run";
     private static final String PROBLEMS = "gregor shell replica:list --problems";
     private static final String PLUGINS = "gregor shell plugin:list -o json";
-    private static final String STATUS = "gregor status";
+    private static final String STATUS = "gregor status -o json";
+    private static final String WORDED = "gregor status";
+    private static final String RESERVE = "gregor shell node:spare --reserve";
     private static final Result LACKING = new Result(2, "", "unknown option=--when-safe, type node:drain [--dry-run]");
     private static final Result NO_SHELL = new Result(150, "starting or stopping: its shell is not open (pid=1)", "");
     private static final Result NO_ANSWER = new Result(1, "", "gregor: no node answers");
@@ -29,6 +31,7 @@ class AfterChangeTest {
     @BeforeEach
     void beHealthy() {
         pod.answer(SAFE, printed("the cluster can spare this node"));
+        pod.answer(RESERVE, printed("the cluster can spare this node"));
         pod.answer(PLUGINS, printed("[]"));
     }
 
@@ -37,7 +40,22 @@ class AfterChangeTest {
     void keepsThePodWhileItsCheckFails(int status) throws Exception {
         pod.answer(SAFE, new Result(status, "", "some fault"), printed(""));
         run();
-        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, SAFE);
+        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, SAFE, RESERVE);
+    }
+
+    @Test
+    void keepsThePodIfAnotherNodeGetsTheReservation() throws Exception {
+        pod.answer(SAFE, printed(""), printed(""));
+        pod.answer(RESERVE, new Result(1, "", "node 2 stops"), printed(""));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, RESERVE, SAFE, RESERVE);
+    }
+
+    @Test
+    void nodeThatCannotReserveGoesAfterItsCheck() throws Exception {
+        pod.answer(RESERVE, new Result(2, "", "unknown option=--reserve"));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(SAFE, RESERVE);
     }
 
     @ParameterizedTest
@@ -70,17 +88,31 @@ class AfterChangeTest {
     @Test
     void podWithoutAShellIsCheckedIfItTurnsOutToServe() throws Exception {
         pod.isReady = false;
-        pod.answer(STATUS, NO_SHELL, new Result(150, "catching up: replicas are not in sync yet", ""));
+        pod.answer(STATUS, phase("starting or stopping"), phase("catching up"));
         run();
-        assertThat(pod.commandsBeforeDeletion).containsExactly(STATUS, STATUS, SAFE);
+        assertThat(pod.commandsBeforeDeletion).containsExactly(STATUS, STATUS, SAFE, RESERVE);
     }
 
     @Test
     void podWithoutAShellGoesUncheckedIfItTurnsOutToStart() throws Exception {
         pod.isReady = false;
-        pod.answer(STATUS, NO_SHELL, new Result(150, "starting: the broker takes no requests yet", ""));
+        pod.answer(STATUS, phase("starting or stopping"), phase("starting"));
         run();
         assertThat(pod.commandsBeforeDeletion).containsExactly(STATUS, STATUS);
+    }
+
+    @Test
+    void podOfAnOlderImageIsJudgedByItsWords() throws Exception {
+        Result noJson = new Result(4, "", "gregor: argument not understood: -o json");
+        pod.isReady = false;
+        pod.answer(STATUS, noJson, noJson);
+        pod.answer(WORDED, NO_SHELL, new Result(150, "starting: the broker takes no requests yet", ""));
+        run();
+        assertThat(pod.commandsBeforeDeletion).containsExactly(STATUS, WORDED, STATUS, WORDED);
+    }
+
+    private static Result phase(String id) {
+        return new Result(150, "{\"phase\":\"" + id + "\",\"warnings\":[]}\n", "");
     }
 
     private static Result counted(String harm) {
