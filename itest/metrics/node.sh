@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # the variables are for the script that sources this
 # Sourced by the scripts beside it: a temporary folder, and processes that end with the script.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
