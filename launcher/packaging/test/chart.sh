@@ -38,15 +38,21 @@ check_chart_objects() {
 }
 
 check_chart_changes() {
+  under_load chart_changes_live chart_refuses chart_rolls
+}
+
+check_chart_scaling() {
+  under_load chart_scales chart_replaces_a_volume
+}
+
+# under_load FUNCTION... installs the chart, and runs these while an application writes.
+under_load() {
+  local part
   unpack_image
   start_api_server
   start_controllers_and_kubelet
   chart_installs
-  chart_changes_live
-  chart_refuses
-  chart_rolls
-  chart_scales
-  chart_replaces_a_volume
+  for part; do "$part"; done
   step "has lost nothing, and the application has seen no error"
   exec 3>&-
   wait "$load"
