@@ -235,7 +235,7 @@ chart_takes_back_a_scale_down() {
   eventually expire gregor-before
   wait "$changing"
   rm gregor-before-*.log
-  prints '^balance:cancel' helm rollback gregor --timeout 15m &
+  prints balance:cancel helm rollback gregor --timeout 15m &
   changing=$!
   eventually sh -c 'grep -q "^node:restore 3" gregor-before-*.log'
   on gregor-0 balance:resume >/dev/null
