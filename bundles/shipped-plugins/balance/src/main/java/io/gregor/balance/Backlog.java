@@ -43,7 +43,9 @@ final class Backlog {
     /** The fewer replicas a partition has left, the sooner it moves. */
     private static final Comparator<Move> URGENT_FIRST = Comparator.<Move, Boolean>comparing(move -> !move.isUrgent())
             .thenComparing(move -> !move.isRequired())
-            .thenComparingInt(move -> move.partition().isUnderReplicated() ? move.partition().isr().size() : Integer.MAX_VALUE);
+            .thenComparingInt(move -> move.partition().isUnderReplicated()
+                    ? move.partition().isr().size()
+                    : Integer.MAX_VALUE);
 
     /** What a plan takes for granted. Any change of it calls for a new plan, and for new attempts. */
     private record Situation(

@@ -128,9 +128,14 @@ final class LeavingBrokers {
     /** A starting broker does so before it registers, and long before it opens its ports. The times are the controller's. */
     private boolean isFetchingMetadata(int id) {
         var options = new DescribeMetadataQuorumOptions().timeoutMs(AdminCalls.TIMEOUT_MS);
-        QuorumInfo quorum = Cluster.get(cluster.admin.admin().describeMetadataQuorum(options).quorumInfo());
-        long latestMs = quorum.voters().stream().mapToLong(one -> one.lastFetchTimestamp().orElse(0)).max().orElse(0);
+        QuorumInfo quorum = Cluster.get(
+                cluster.admin.admin().describeMetadataQuorum(options).quorumInfo());
+        long latestMs = quorum.voters().stream()
+                .mapToLong(one -> one.lastFetchTimestamp().orElse(0))
+                .max()
+                .orElse(0);
         return Stream.concat(quorum.voters().stream(), quorum.observers().stream())
-                .anyMatch(one -> one.replicaId() == id && latestMs - one.lastFetchTimestamp().orElse(0) < FETCH_MS);
+                .anyMatch(one -> one.replicaId() == id
+                        && latestMs - one.lastFetchTimestamp().orElse(0) < FETCH_MS);
     }
 }

@@ -191,7 +191,10 @@ public final class OrderCommands implements CommandProvider {
             return call.changeCluster(values);
         }
         // The same order would end as done, and a script that waits for it would take these brokers for empty.
-        List<Integer> others = settings.leaving().stream().filter(cluster.occupied()::contains).filter(id -> !ids.contains(id)).toList();
+        List<Integer> others = settings.leaving().stream()
+                .filter(cluster.occupied()::contains)
+                .filter(id -> !ids.contains(id))
+                .toList();
         values.put(BalanceSettings.ORDER, others.isEmpty() ? null : OrderText.of(Goal.of(Goal.Kind.DECOMMISSION)));
         return call.changeCluster(values) + "; the decommission in progress is cancelled"
                 + (others.isEmpty() ? "" : ", and a new one empties brokers=" + others);

@@ -89,7 +89,7 @@ final class ModelAdmin implements InvocationHandler {
                                 .filter(one -> ((Set<?>) arguments[1]).contains(one.name))
                                 .forEach(ModelPartition::electPreferred));
                     case "describeMetadataQuorum" -> attempt(this::quorum);
-case "unregisterBroker" -> change(() -> unregister((Integer) arguments[0]));
+                    case "unregisterBroker" -> change(() -> unregister((Integer) arguments[0]));
                     default -> throw Fake.unexpected(method.getName());
                 };
         if (hasTimedOut) {
@@ -101,7 +101,10 @@ case "unregisterBroker" -> change(() -> unregister((Integer) arguments[0]));
 
     /** Kafka's results have no public constructors. */
     private static Object create(Class<?> type, Object... arguments) {
-        Constructor<?> fitting = Stream.of(type.getDeclaredConstructors()).filter(one -> one.getParameterCount() == arguments.length).findFirst().orElseThrow();
+        Constructor<?> fitting = Stream.of(type.getDeclaredConstructors())
+                .filter(one -> one.getParameterCount() == arguments.length)
+                .findFirst()
+                .orElseThrow();
         try {
             fitting.setAccessible(true);
             return fitting.newInstance(arguments);
@@ -112,9 +115,12 @@ case "unregisterBroker" -> change(() -> unregister((Integer) arguments[0]));
 
     private Object quorum() {
         OptionalLong now = OptionalLong.of(model.milliseconds());
-        Function<Integer, Object> fetching = id -> create(QuorumInfo.ReplicaState.class, id, Uuid.ZERO_UUID, 0L, now, now);
+        Function<Integer, Object> fetching =
+                id -> create(QuorumInfo.ReplicaState.class, id, Uuid.ZERO_UUID, 0L, now, now);
         List<Object> observers = model.brokers.values().stream()
-                .filter(one -> !one.isFenced() || one.life == ModelBroker.Life.STARTING).map(one -> fetching.apply(one.id)).toList();
+                .filter(one -> !one.isFenced() || one.life == ModelBroker.Life.STARTING)
+                .map(one -> fetching.apply(one.id))
+                .toList();
         return create(QuorumInfo.class, 0, 0L, 0L, List.of(fetching.apply(0)), observers, Map.of());
     }
 

@@ -157,7 +157,9 @@ final class ModelCluster implements Time, ClusterMetadata, ClusterHealth, NodeSe
     @Override
     public CompletionStage<Probe> probe(int brokerId) {
         return CompletableFuture.completedFuture(
-                Set.of(ModelBroker.Life.STOPPED, ModelBroker.Life.STARTING).contains(brokers.get(brokerId).life) ? Probe.REFUSE : Probe.ACCEPT);
+                Set.of(ModelBroker.Life.STOPPED, ModelBroker.Life.STARTING).contains(brokers.get(brokerId).life)
+                        ? Probe.REFUSE
+                        : Probe.ACCEPT);
     }
 
     @Override
