@@ -188,7 +188,7 @@ public final class OrderCommands implements CommandProvider {
         }
         Map<String, @Nullable String> values = settings.released(ids);
         if (!settings.isOrdered(Goal.Kind.DECOMMISSION) || Collections.disjoint(ids, settings.leaving())) {
-            return call.changeCluster(values);
+            return "brokers=" + ids + " are restored: " + call.changeCluster(values);
         }
         // The same order would end as done, and a script that waits for it would take these brokers for empty.
         List<Integer> others = settings.leaving().stream()

@@ -5,11 +5,11 @@ import io.gregor.balance.plan.Goal;
 import io.gregor.balance.plan.Move;
 import io.gregor.balance.plan.Obstacle;
 import io.gregor.balance.plan.Plan;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -155,10 +155,8 @@ final class OrderRun {
 
     /** Only a running broker tells what its disks hold, so an empty plan proves nothing about one that is down. */
     private Optional<String> unseenDisks(Goal goal) {
-        List<Integer> unseen = new ArrayList<>(cluster.registered());
-        unseen.removeAll(survey.available());
-        unseen.removeIf(id ->
-                goal.kind() == Goal.Kind.REBUILD ? cluster.settings().leaving().contains(id) : id != goal.brokerId());
+        List<Integer> unseen = down(id ->
+                goal.kind() == Goal.Kind.REBUILD ? !cluster.settings().leaving().contains(id) : id == goal.brokerId());
         return unseen.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Obstacle.down(unseen).reason());
@@ -197,9 +195,28 @@ final class OrderRun {
                 ? State.MOVING
                 : hold.isEmpty() && moves.steps().isEmpty() && !isWaiting() ? State.PLANNING : State.WAITING;
         if (state != progress.get().state() || cluster.nowMs() >= reportDueMs) {
-            progress.set(progress.get().in(state, hold, Blocked.of(obstacles())));
+            progress.set(progress.get().in(state, hold.isEmpty() ? remark(state) : hold, Blocked.of(obstacles())));
             reportDueMs = cluster.nowMs() + REPORT_MS;
         }
+    }
+
+    /** What the operator should know, although it is no partition's obstacle. */
+    private String remark(State state) {
+        if (obstacles().values().stream().anyMatch(one -> one.kind() == Obstacle.Kind.PASSING)) {
+            return "";
+        }
+        if (state == State.WAITING && moves.steps().isEmpty()) {
+            return "it fails within a minute unless the lost replicas return, and balance:cancel ends it now";
+        }
+        List<Integer> down = down(id -> !cluster.settings().leaving().contains(id));
+        return down.isEmpty() ? "" : Obstacle.down(down).reason();
+    }
+
+    private List<Integer> down(Predicate<Integer> matters) {
+        List<Integer> available = survey.available();
+        return cluster.registered().stream()
+                .filter(id -> !available.contains(id) && matters.test(id))
+                .toList();
     }
 
     private Map<TopicPartition, Obstacle> obstacles() {
@@ -217,7 +234,7 @@ final class OrderRun {
                 .filter(cluster.settings().leaving()::contains)
                 .toList();
         if (goal.kind() == Goal.Kind.DECOMMISSION && !leaving.isEmpty()) {
-            return "brokers=" + leaving + " are empty, and are unregistered when you stop them";
+            return "brokers=" + leaving + " are empty, and are unregistered once they have stopped";
         }
         return goal.kind() == Goal.Kind.EMPTY
                 ? "disk=" + goal.disk() + " of broker=" + goal.brokerId() + " is empty, and stays in cordoned.log.dirs"

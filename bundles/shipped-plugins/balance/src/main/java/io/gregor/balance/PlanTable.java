@@ -81,14 +81,18 @@ record PlanTable(Layout layout, List<Move> moves, Map<TopicPartition, Obstacle> 
         return broker.isDemoted() ? "demoted" : "up";
     }
 
-    /** At full speed. */
+    /** At the full speed of the plugin. A demotion makes all its moves at once. */
     long timeMs() {
         long receivers = moves.stream()
                 .flatMap(move -> move.receivers().stream())
                 .distinct()
                 .count();
+        boolean isDemotion = moves.stream()
+                .allMatch(move -> move.isRequired()
+                        && move.receivers().isEmpty()
+                        && move.to().size() == move.partition().replicas().size());
         double bytesPerMs = settings.bytesPerSecond() / 1000.0 * Math.max(1, Math.min(receivers, settings.moves()));
-        return (long) (Move.bytes(moves) / bytesPerMs) + moves.size() * MOVE_MS;
+        return (long) (Move.bytes(moves) / bytesPerMs) + (isDemotion ? 0 : moves.size() * MOVE_MS);
     }
 
     String verdict() {

@@ -6,6 +6,7 @@ import io.gregor.api.shell.Panel;
 import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
+import io.gregor.balance.plan.Goal;
 import io.gregor.rules.Words;
 import io.gregor.shared.shell.JsonNames;
 import java.util.Collections;
@@ -39,13 +40,13 @@ public final class ProgressCommands implements CommandProvider {
             help = "starts no further moves until balance:resume; the moves in progress finish",
             console = Access.ALTER)
     public String pause(CommandCall call) {
-        return call.changeCluster(Map.of(BalanceSettings.PAUSED, "true"));
+        return "paused: " + call.changeCluster(Map.of(BalanceSettings.PAUSED, "true"));
     }
 
     @ShellCommand(name = "balance:resume", help = "continues the moves after balance:pause", console = Access.ALTER)
     public String resume(CommandCall call) {
         return cluster.settings().isPaused()
-                ? call.changeCluster(Collections.singletonMap(BalanceSettings.PAUSED, null))
+                ? "resumed: " + call.changeCluster(Collections.singletonMap(BalanceSettings.PAUSED, null))
                 : "nothing is paused";
     }
 
@@ -60,6 +61,11 @@ public final class ProgressCommands implements CommandProvider {
         }
         call.changeCluster(Collections.singletonMap(BalanceSettings.ORDER, null));
         return "cancelled"
+                + new StateTopic(cluster)
+                        .problem()
+                        .map(why -> ", but the moves under way go on for now, because " + why)
+                        .orElse("")
+                + (settings.isOrdered(Goal.Kind.EMPTY) ? "; the disk stays in cordoned.log.dirs" : "")
                 + (settings.leaving().isEmpty()
                         ? ""
                         : "; brokers=" + settings.leaving() + " are still leaving until node:restore");

@@ -33,6 +33,7 @@ class OrdersTest {
 
         simulation.run(15_000);
         assertThat(payments).allMatch(one -> one.isr.size() == 2);
+        assertThat(simulation.line()).contains("it fails within a minute");
         assertThat(simulation.awaitEnd())
                 .contains("decommission failed: moves=8/8", "partitions=8 of topics=scratch: offline");
         assertThat(simulation.metrics.metric("balance_failed")).isEqualTo(1);
@@ -293,7 +294,7 @@ class OrdersTest {
         model.defaults.put(BalanceSettings.DEMOTED, "1");
 
         simulation.run(2_000);
-        assertThat(all).noneMatch(one -> one.leader == 1);
+        assertThat(all).noneMatch(one -> one.leader == 1 || one.leader == 3);
         assertThat(broker(3).isCordoned()).isTrue();
     }
 
@@ -315,6 +316,7 @@ class OrdersTest {
         assertThat(simulation.metrics.metric("balance_stalled_seconds")).isZero();
         model.sleep(MINUTE_MS);
         assertThat(simulation.metrics.metric("balance_stalled_seconds")).isEqualTo(60);
+        assertThat(simulation.control.cancel(simulation.call())).contains("the moves under way go on");
     }
 
     @Test

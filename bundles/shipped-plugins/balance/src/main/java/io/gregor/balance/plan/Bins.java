@@ -158,11 +158,19 @@ final class Bins<T> {
     }
 
     Comparator<Integer> emptiestFirst() {
-        return Comparator.comparingInt(this::count).thenComparingLong(this::weight);
+        return this::compare;
     }
 
     Comparator<Integer> emptiestFirst(Topic<T> topic) {
-        return Comparator.<Integer>comparingInt(bin -> topic.pile(bin).count).thenComparing(emptiestFirst());
+        return (one, other) -> {
+            int more = topic.pile(one).count - topic.pile(other).count;
+            return more != 0 ? more : compare(one, other);
+        };
+    }
+
+    /** Each step of a plan sorts the bins, and composed comparators would take most of its time. */
+    private int compare(int one, int other) {
+        return count(one) != count(other) ? count(one) - count(other) : Long.compare(weight(one), weight(other));
     }
 
     /** Whether the rules allow the move, and the item's topic is no less even afterwards. */

@@ -29,18 +29,24 @@ final class Chains<T> {
         }
     }
 
+    /** Hops in a row that move items of one topic. */
+    private record Run(Bins.Topic<?> topic, int level) {}
+
     private final Bins<T> bins;
     private final IntFunction<Bins.Pile<T>> piles;
     private final Queue<Hop<T>> hops = new ArrayDeque<>();
     private final BitSet reached = new BitSet();
 
-    /** The bins that each topic has passed through. An even topic has two levels, so each bin has two bits. */
-    private final Map<Bins.Topic<T>, BitSet> passed = new HashMap<>();
+    private final BitSet open = new BitSet();
+
+    /** The bins that each run has not passed through. */
+    private final Map<Run, BitSet> untried = new HashMap<>();
 
     /** The piles are those to even out: the whole bins, or one topic's. */
     Chains(Bins<T> bins, IntFunction<Bins.Pile<T>> piles) {
         this.bins = bins;
         this.piles = piles;
+        bins.open.forEach(open::set);
     }
 
     /** Returns whether it has found a chain, and made its moves. What a fuller bin has reached in vain is not tried again. */
@@ -69,12 +75,12 @@ final class Chains<T> {
         Hop<T> owing = previous == null || previous.mayEnd() ? null : previous;
         for (Bins.Item<T> item : (owing == null ? piles.apply(from) : owing.item.topic.pile(from)).movable) {
             int level = owing == null ? item.topic.pile(from).count : owing.level;
-            BitSet seen = passed.computeIfAbsent(item.topic, first -> new BitSet());
-            for (int to : bins.open) {
-                if (seen.get(2 * to + level % 2) || !bins.rule.mayMove(item, to)) {
+            BitSet unseen = untried.computeIfAbsent(new Run(item.topic, level), first -> (BitSet) open.clone());
+            for (int to = unseen.nextSetBit(0); to >= 0; to = unseen.nextSetBit(to + 1)) {
+                if (!bins.rule.mayMove(item, to)) {
                     continue;
                 }
-                seen.set(2 * to + level % 2);
+                unseen.clear(to);
                 Hop<T> hop = new Hop<>(item, from, to, level, previous);
                 if (!hop.mayEnd()) {
                     hops.add(hop);

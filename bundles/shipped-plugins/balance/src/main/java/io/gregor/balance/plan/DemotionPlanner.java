@@ -15,11 +15,12 @@ import org.apache.kafka.common.TopicPartition;
  * nothing, so it needs no sizes, and also takes partitions that are moving. Owned by the planning thread.
  */
 final class DemotionPlanner {
-    private static final Obstacle ONLY_IN_SYNC =
-            new Obstacle(Obstacle.Kind.WARNING, "a demoted broker leads them until another replica is in sync");
+    private static final Obstacle ONLY_IN_SYNC = new Obstacle(
+            Obstacle.Kind.WARNING, "a demoted broker leads them, because they have no in-sync replica on any other");
 
     private final Layout layout;
     private final Set<Integer> demoted;
+    private final Set<Integer> leaving;
     private final Set<Integer> cordoned;
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final Map<String, Map<Integer, Integer>> leadersOfTopic = new HashMap<>();
@@ -27,6 +28,7 @@ final class DemotionPlanner {
     DemotionPlanner(Layout layout) {
         this.layout = layout;
         demoted = ids(Layout.Broker::isDemoted);
+        leaving = ids(Layout.Broker::isLeaving);
         cordoned = ids(broker -> broker.isCordoned() && !broker.isLeaving());
         layout.partitions().forEach(one -> count(one, one.leader()));
     }
@@ -55,13 +57,14 @@ final class DemotionPlanner {
         return new Plan(moves, obstacles);
     }
 
-    /** The present leader or the preferred one if it may lead, or else the one that leads least of the topic; or -1. */
+    /** The present leader or the preferred one if it may lead, or else a staying one that leads least of the topic; or -1. */
     private int successor(Layout.Partition one) {
         Map<Integer, Integer> ofTopic = leadersOfTopic.getOrDefault(one.name().topic(), Map.of());
         int successor = one.replicas().stream()
                 .filter(id -> !demoted.contains(id) && one.isr().contains(id))
                 .min(Comparator.<Integer, Boolean>comparing(id ->
                                 id != one.leader() && !id.equals(one.replicas().get(0)))
+                        .thenComparing(leaving::contains)
                         .thenComparingInt(id -> ofTopic.getOrDefault(id, 0))
                         .thenComparingInt(id -> leaders.getOrDefault(id, 0)))
                 .orElse(-1);

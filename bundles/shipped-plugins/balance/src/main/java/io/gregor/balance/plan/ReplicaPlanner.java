@@ -72,7 +72,7 @@ final class ReplicaPlanner {
                 .collect(Collectors.partitioningBy(placed -> placed.partition.isUnderReplicated()));
         byDanger.getOrDefault(true, List.of()).forEach(this::meetGoal);
         byDanger.getOrDefault(false, List.of()).forEach(this::meetGoal);
-        new Spread<>(bins, BYTES, racks, (item, to) -> item.value.keepsRacks(item.bin, to))
+        new Spread<>(bins, BYTES, racks, (item, to) -> item.value.keepsRacks(item.bin, to), this::isLastToStay)
                 .even(all.stream().anyMatch(this::hasChanged));
         return all;
     }
@@ -224,6 +224,15 @@ final class ReplicaPlanner {
     private boolean hasChanged(Placement placed) {
         return placed.items.size() != placed.partition.replicas().size()
                 || placed.items.stream().anyMatch(this::isNew);
+    }
+
+    /**
+     * If whole partitions moved, the new brokers would share none with the old ones. Leaders could then not pass between
+     * the two groups, neither in a plan nor when a broker fails.
+     */
+    private boolean isLastToStay(Bins.Item<Placement> item) {
+        return item.value.items.size() > 1
+                && item.value.items.stream().allMatch(other -> isNew(other) == (other.bin != item.bin));
     }
 
     private boolean isNew(Bins.Item<Placement> item) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Evens out {@link Bins}, and moves little weight for it. Owned by the planning thread.
@@ -31,13 +32,14 @@ final class Spread<T> {
     private final Weights<T> weights;
     private final int[] racks;
     private final Bins.Rule<T> rackRule;
+    private final Predicate<Bins.Item<T>> isLastResort;
 
     /** The open bins. It is kept, because it is nearly in order for the next step. */
     private final List<Integer> sorted;
 
     /** For items that may go to any rack. */
     Spread(Bins<T> bins, Weights.Tolerance tolerance) {
-        this(bins, tolerance, new int[bins.size()], (item, to) -> true);
+        this(bins, tolerance, new int[bins.size()], (item, to) -> true, item -> false);
     }
 
     /**
@@ -45,8 +47,15 @@ final class Spread<T> {
      *
      * @param racks of each bin; if the rules force more items on the bins of a rack, they are due more weight
      * @param rackRule the part of the bins' rule that is the same for all bins of a rack
+     * @param isLastResort whether an item should move only if no other can
      */
-    Spread(Bins<T> bins, Weights.Tolerance tolerance, int[] racks, Bins.Rule<T> rackRule) {
+    Spread(
+            Bins<T> bins,
+            Weights.Tolerance tolerance,
+            int[] racks,
+            Bins.Rule<T> rackRule,
+            Predicate<Bins.Item<T>> isLastResort) {
+        this.isLastResort = isLastResort;
         this.bins = bins;
         this.racks = racks;
         this.rackRule = rackRule;
@@ -138,7 +147,7 @@ final class Spread<T> {
                     if (pile.count - piles.apply(to).count < 2) {
                         break;
                     }
-                    if (shift(pile, from, to)) {
+                    if (shift(pile, from, to, false) || shift(pile, from, to, true)) {
                         return true;
                     }
                     rest(pile, from, to);
@@ -147,11 +156,12 @@ final class Spread<T> {
             return false;
         }
 
-        private boolean shift(Bins.Pile<T> pile, int from, int to) {
+        private boolean shift(Bins.Pile<T> pile, int from, int to, boolean takesAny) {
             double wanted = weights.fitting(from, to);
+            Predicate<Bins.Item<T>> test =
+                    item -> bins.keepsTopicEven(item, to) && (takesAny || !isLastResort.test(item));
             Optional<Bins.Item<T>> nearest = searches
-                    .computeIfAbsent(
-                            pair(from, to), first -> new WeightSearch<>(pile, item -> bins.keepsTopicEven(item, to)))
+                    .computeIfAbsent(2 * pair(from, to) + (takesAny ? 1 : 0), first -> new WeightSearch<>(pile, test))
                     .around(wanted)
                     .stream()
                     .min(Comparator.comparingDouble(item -> Math.abs(item.weight - wanted)));

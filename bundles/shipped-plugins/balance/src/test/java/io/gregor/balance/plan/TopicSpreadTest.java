@@ -72,7 +72,7 @@ class TopicSpreadTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({
-        "50, 100, 5, 330, 600",
+        "50, 100, 5, 330, 650",
         "90, 100, 1, 4000, 50",
         "90, 100, 3, 4000, 50",
         "50, 100, 4, 50000, 3",
