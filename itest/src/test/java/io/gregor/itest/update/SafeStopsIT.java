@@ -133,6 +133,15 @@ class SafeStopsIT {
                     .contains("max.connections")
                     .doesNotContain(key);
         }));
+
+        Operator first = new Operator(cluster.spec(1).home());
+        first.run("config:set log.cleaner.threads=2 --cluster");
+        first.run("change:undo");
+        soon().untilAsserted(() -> {
+            assertThat(cluster.shell(2, "change:list --local").output())
+                    .containsPattern("(?s)cleaner.threads.*cleaner.threads");
+            assertThat(cluster.shell(2, "change:undo --dry-run").output()).contains("max.connections");
+        });
     }
 
     @Test

@@ -106,15 +106,15 @@ public final class ChangeCommands implements CommandSet {
 
     private long lastOfOperator() {
         List<JournalEntry> open = new JournalText(changes.journal()).undoable(TopicChange::isIn);
-        // The metadata log does not say who made a change. Only the journal of the node that took it does.
+        // The metadata log does not say who made a change, or why. Only the journal of the node that took it does.
         ClusterView view = cluster;
-        Set<Long> ofPlugins =
+        Set<Long> passedOver =
                 view != null && !open.isEmpty() && open.get(0).source().equals("log")
-                        ? new ClusterJournalText(view.journals().join()).madeByPlugins()
+                        ? new ClusterJournalText(view.journals().join()).notToUndo()
                         : Set.of();
         return open.stream()
                 .map(JournalEntry::number)
-                .filter(number -> !ofPlugins.contains(number))
+                .filter(number -> !passedOver.contains(number))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no change of settings to undo"));
     }

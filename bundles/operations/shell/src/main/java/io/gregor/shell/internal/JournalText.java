@@ -116,15 +116,17 @@ public record JournalText(List<JournalEntry> entries) {
     /** The entries that an undo without a number may mean, newest first. */
     public List<JournalEntry> undoable(Predicate<JournalEntry> isOfTopic) {
         return entries.stream()
-                .filter(entry -> isInEffect(entry) && (entry.isOfSettings() || isOfTopic.test(entry)))
-                .filter(entry -> !entry.source().equals(JournalEntry.FROM_PLUGIN))
+                .filter(entry -> isOpenChangeOfOperator(entry) && (entry.isOfSettings() || isOfTopic.test(entry)))
                 .toList();
     }
 
-    /** Whether the entry was applied, is no undo, and was not undone. */
-    private static boolean isInEffect(JournalEntry entry) {
+    /** Whether the entry was applied, is no undo, and was not undone, and no plugin has made it by itself. */
+    public static boolean isOpenChangeOfOperator(JournalEntry entry) {
         String result = entry.result();
-        return entry.isApplied() && !result.contains("takes back") && !result.contains("taken back by");
+        return entry.isApplied()
+                && !result.contains("takes back")
+                && !result.contains("taken back by")
+                && !entry.source().equals(JournalEntry.FROM_PLUGIN);
     }
 
     private static Table changes(JournalEntry entry, Map<String, String> before, Map<String, String> after) {

@@ -33,10 +33,11 @@ public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
         return JournalText.matching(table, filters).withNotesBelow(notes);
     }
 
-    /** The numbers of this node's entries for changes that a plugin has made on any node. */
-    public Set<Long> madeByPlugins() {
+    /** The numbers of this node's entries that, on the node where they were made, are undos, undone or of a plugin. */
+    public Set<Long> notToUndo() {
         return ClusterChange.of(journals).stream()
-                .filter(change -> change.origin().entry().source().equals(JournalEntry.FROM_PLUGIN))
+                .filter(change ->
+                        !JournalText.isOpenChangeOfOperator(change.origin().entry()))
                 .flatMap(ClusterChange::localNumber)
                 .collect(Collectors.toSet());
     }
