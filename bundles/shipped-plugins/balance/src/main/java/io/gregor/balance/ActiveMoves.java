@@ -159,13 +159,19 @@ final class ActiveMoves {
     }
 
     /** A copy must outrun its producers, so the rate includes twice their traffic. */
-    void adjustRate(long bytesPerSecond) {
+    private void adjustRate(long bytesPerSecond) {
         boolean hasRates = !progress.get().ownRates().isEmpty();
         if (steps().stream().anyMatch(step -> !step.throttled().isEmpty() || (hasRates && step.bytes() > 0))) {
             progress.set(progress.get().withRates(throttles.ownRates()));
             throttles.setRates(bytesPerSecond
                     + 2 * steps().stream().mapToLong(Step::bytesPerSecond).sum());
         }
+    }
+
+    /** A tool that replaces a topic's settings with the older AlterConfigs drops the entries of the moves under way. */
+    void renewThrottles(long bytesPerSecond) {
+        adjustRate(bytesPerSecond);
+        steps().forEach(throttles::add);
     }
 
     /** Ends the moves that have arrived or vanished, and takes back those that have stalled. */

@@ -138,7 +138,7 @@ final class OrderRun {
         if (cluster.nowMs() >= observeDueMs) {
             pace.observe(Cluster.get(cluster.health.reports().toCompletableFuture()), cluster.nowMs());
             observeDueMs = cluster.nowMs() + Pace.INTERVAL_MS;
-            moves.adjustRate(paced(cluster.settings().bytesPerSecond()));
+            moves.renewThrottles(paced(cluster.settings().bytesPerSecond()));
         }
     }
 

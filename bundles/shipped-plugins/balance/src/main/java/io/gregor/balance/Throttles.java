@@ -95,8 +95,12 @@ record Throttles(Cluster cluster, AdminCalls calls) {
                         .toList();
     }
 
+    /** Does nothing if the topic has the entries already. */
     void add(Progress.Step step) {
-        if (!step.throttled().isEmpty()) {
+        if (!step.throttled().isEmpty()
+                && entries(step.topic(), step.topicId())
+                        .filter(present -> !present.contains("*") && !present.containsAll(step.throttled()))
+                        .isPresent()) {
             change(step, AlterConfigOp.OpType.APPEND, present -> present.containsAll(step.throttled()));
         }
     }

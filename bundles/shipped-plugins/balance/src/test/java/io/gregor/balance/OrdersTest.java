@@ -276,13 +276,18 @@ class OrdersTest {
     }
 
     @Test
-    void aRateOnOneBrokerAlsoAppliesToSmallMoves() {
+    void aSmallMoveIsThrottledForARateOnItsBrokerAndStaysSo() {
+        model.defaults.put("balance.max.bytes.per.second", "" + 10 * MB);
         topic("small", 1, 10 * MB, 1, 2, 3);
         broker(4).settings.put(RATE, "1000");
 
         orders.replicas(simulation.call("small", "4"));
 
         simulation.await(() -> model.throttles().contains("small=0:4"));
+        broker(4).life = Life.STOPPED;
+        model.topics.get("small").settings().clear();
+        simulation.run(5_000);
+        assertThat(model.throttles()).contains("small=0:4");
     }
 
     @Test
