@@ -11,6 +11,7 @@ import io.gregor.rules.Words;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -154,13 +155,12 @@ public final class GuardrailFilter implements RequestFilter {
 
         private void judgeTopic(Fact fact) {
             String topic = fact.topic();
-            if (body.apiKey() == ApiKeys.CREATE_TOPICS && topics.exists(topic)) {
-                // No violation, as with Kafka's policies. It must not pass either: the topic may just have been
-                // deleted.
+            Optional<ApiError> ofKafka = topics.errorBeforePolicies(body.apiKey(), topic);
+            if (ofKafka.isPresent()) {
+                // This is no violation. It must not pass either, since the controller may know better.
                 if (guardrails.rules().stream()
                         .anyMatch(rule -> rule.mode == Guardrail.Mode.REFUSE && rule.hits(client, fact))) {
-                    refusals.put(
-                            topic, new ApiError(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + topic + "' already exists."));
+                    refusals.put(topic, ofKafka.get());
                 }
                 return;
             }

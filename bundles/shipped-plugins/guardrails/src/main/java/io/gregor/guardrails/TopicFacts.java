@@ -23,11 +23,14 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCon
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AlterConfigsRequest;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.CreatePartitionsRequest;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
@@ -88,8 +91,20 @@ record TopicFacts(RequestContext sender, Clients clients, ClusterMetadata metada
         }
     }
 
+    /** The errors that tools expect and pass over, if the sender may know whether the topic exists. */
+    Optional<ApiError> errorBeforePolicies(ApiKeys api, String topic) {
+        if (api == ApiKeys.CREATE_TOPICS && exists(topic)) {
+            return Optional.of(new ApiError(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + topic + "' already exists."));
+        }
+        boolean deletesNothing = api == ApiKeys.DELETE_TOPICS
+                && !topic.isEmpty()
+                && !metadata.topicNames().contains(topic)
+                && may(AclOperation.DESCRIBE, topic);
+        return deletesNothing ? Optional.of(new ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION)) : Optional.empty();
+    }
+
     /** Whether a topic exists, and the sender may know that. */
-    boolean exists(String topic) {
+    private boolean exists(String topic) {
         return metadata.topicNames().contains(topic) && may(AclOperation.DESCRIBE, topic);
     }
 

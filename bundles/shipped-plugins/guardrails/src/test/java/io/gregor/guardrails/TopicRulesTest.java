@@ -81,6 +81,9 @@ class TopicRulesTest extends GuardrailsFixture {
     @ParameterizedTest
     @MethodSource("violations")
     void ruleIsObservedAndThenRefusesOnlyItsTopic(String check, AbstractRequest request) {
+        if (request instanceof DeleteTopicsRequest) {
+            Stream.of(TOPICS).forEach(cluster::withTopic);
+        }
         set("r " + check + " --topic=team-* --except-topic=*-changelog");
         assertThat(refused(request)).isEmpty();
         assertThat(hits()).singleElement().asString().contains("team-a");
@@ -99,6 +102,15 @@ class TopicRulesTest extends GuardrailsFixture {
         assertThat(refused(grow(25, "orders"))).isEmpty();
         assertThat(hits()).isEmpty();
         assertThat(refused(grow(26, "orders"))).isNotEmpty();
+    }
+
+    @Test
+    void deletionOfAMissingTopicIsNoViolation() {
+        set("kept no-delete --mode=refuse");
+        var request = new DeleteTopicsRequest.Builder(new DeleteTopicsRequestData().setTopicNames(List.of("gone")));
+
+        assertThat(refused(request.build()).get("gone").error()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(hits()).isEmpty();
     }
 
     @Test

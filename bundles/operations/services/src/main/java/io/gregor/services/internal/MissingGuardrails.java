@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class MissingGuardrails {
     private static final Logger LOGGER = LoggerFactory.getLogger(MissingGuardrails.class);
     private static final String ALERT = "this broker serves clients without the cluster's guard rails; see plugin:list"
-            + " and rollout:show, and run plugin:enable guardrails";
+            + " and rollout:show, check gregor.cluster.secret, and run plugin:enable guardrails";
 
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final long limitMs;
