@@ -44,11 +44,11 @@ record Retention(String topic, Map<String, String> own, Map<String, String> defa
         return new Retention(topic, next, defaults);
     }
 
-    /** The fact for the check {@code retention}. The default time means nothing to a topic that is only compacted. */
+    /** The fact for the check {@code retention}. The time means nothing to a topic that is only compacted. */
     Optional<Fact> time() {
         boolean isDefault = !own.containsKey(TIME);
         return limit(TIME)
-                .filter(ms -> !isDefault || deletes())
+                .filter(ms -> deletes())
                 .map(ms -> new Fact(Check.RETENTION, topic, ms, shown(TIME), isDefault));
     }
 

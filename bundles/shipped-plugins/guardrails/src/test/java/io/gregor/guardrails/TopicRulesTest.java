@@ -221,6 +221,11 @@ class TopicRulesTest extends GuardrailsFixture {
                 .add(new CreatableTopicConfig().setName("cleanup.policy").setValue("compact"));
 
         assertThat(refused(data)).isEmpty();
+        data.topics()
+                .find("state")
+                .configs()
+                .add(new CreatableTopicConfig().setName("retention.ms").setValue("-1"));
+        assertThat(refused(data)).isEmpty();
     }
 
     @Test
