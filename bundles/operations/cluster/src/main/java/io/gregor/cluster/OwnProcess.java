@@ -23,6 +23,7 @@ import io.gregor.internal.replication.ReplicationView;
 import io.gregor.internal.rollout.StopCheck;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.shared.drain.NodeDrain;
+import io.gregor.shared.keys.GregorConfigs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,11 +119,18 @@ public final class OwnProcess implements NodeProcess, PeerOperation {
     public List<String> doubts() {
         List<String> doubts = new ArrayList<>();
         Supervisor.doubt(System.getenv()).ifPresent(doubts::add);
-        Optional.ofNullable(file)
-                .map(known -> known.reload("", true).join().outcome().error())
-                .filter(ApiError::isFailure)
-                .ifPresent(error ->
-                        doubts.add("a reload refuses its file, so run gregor check: " + error.messageWithFallback()));
+        Optional.ofNullable(file).map(known -> known.reload("", true).join()).ifPresent(reload -> {
+            ApiError error = reload.outcome().error();
+            if (error.isFailure()) {
+                doubts.add("it may not join the cluster again, because a reload refuses its file: "
+                        + error.messageWithFallback());
+            }
+            if (reload.needRestart().contains(GregorConfigs.CLUSTER_SECRET_CONFIG)) {
+                doubts.add(
+                        "its file has a new " + GregorConfigs.CLUSTER_SECRET_CONFIG
+                                + ", so a rolling restart would lose touch with it; restart each node with gregor drain --when-safe");
+            }
+        });
         return doubts;
     }
 
