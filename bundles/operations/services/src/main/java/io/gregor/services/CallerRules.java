@@ -1,5 +1,7 @@
 package io.gregor.services;
 
+import static io.gregor.shared.authorization.AuthorizableContexts.withKafkaApi;
+
 import io.gregor.api.cluster.Clients;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.TopicGuards;
@@ -15,7 +17,6 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
@@ -47,24 +48,6 @@ final class CallerRules implements Clients, Guards {
                 .findFirst()
                 .flatMap(found -> with(found, service -> service.isAllowed(known, operation, type, name)))
                 .orElse(false);
-    }
-
-    /** Kafka's context throws if an authorizer asks for the type of a request with a new API key, as it does to log. */
-    private static RequestContext withKafkaApi(RequestContext caller, ApiKeys api) {
-        if (ApiKeys.hasId(caller.header.data().requestApiKey())) {
-            return caller;
-        }
-        return new RequestContext(
-                new RequestHeader(api, api.latestVersion(), caller.clientId(), caller.correlationId()),
-                caller.connectionId,
-                caller.clientAddress,
-                caller.clientPort,
-                caller.principal,
-                caller.listenerName,
-                caller.securityProtocol,
-                caller.clientInformation,
-                caller.fromPrivilegedListener,
-                caller.principalSerde);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.gregor.cluster.internal.call;
 
+import static io.gregor.shared.authorization.AuthorizableContexts.withKafkaApi;
+
 import io.gregor.api.Request;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.cluster.PeerException.Kind;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.Resource;
@@ -25,7 +28,7 @@ public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations o
 
     /** Takes a call from the network. Other listeners than those between nodes treat the API key as unknown. */
     public void receive(Request request, Authorization authorization) {
-        RequestContext who = request.context();
+        RequestContext who = withKafkaApi(request.context(), ApiKeys.ENVELOPE);
         if (!who.fromPrivilegedListener) {
             request.closeConnection();
             return;

@@ -29,6 +29,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -247,7 +248,10 @@ class CallsTest {
                                     method.getName().equals("context") ? who : method.invoke(request, arguments)),
                     Fake.of(
                             Authorization.class,
-                            (proxy, method, arguments) -> isAllowed && arguments[1] == AclOperation.CLUSTER_ACTION));
+                            // Kafka's authorizer asks for the type when it logs.
+                            (proxy, method, arguments) -> ApiKeys.hasId(((RequestContext) arguments[0]).requestType())
+                                    && isAllowed
+                                    && arguments[1] == AclOperation.CLUSTER_ACTION));
             if (request.answer().equals(FakeRequest.CLOSED)) {
                 throw new IOException("closed");
             }
