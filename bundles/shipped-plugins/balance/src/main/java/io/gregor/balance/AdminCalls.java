@@ -22,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.ReplicaNotAvailableException;
@@ -43,6 +44,7 @@ record AdminCalls(Cluster cluster, BooleanSupplier isLeaseHeld) {
     /** Whether the error says nothing about the change itself, which may even have been made. */
     static boolean isTransient(ApiException error) {
         return error instanceof ProducerFencedException
+                || error instanceof AuthenticationException
                 || (error instanceof RetriableException
                         && !(error instanceof KafkaStorageException || error instanceof ReplicaNotAvailableException));
     }

@@ -24,6 +24,9 @@ public final class BalanceTask implements ClusterTask {
     private static final long STEP_MS = 100;
     private static final long CHORE_MS = 1_000;
 
+    /** A refusal can last for good, as that of a cordon under an old {@code metadata.version}. */
+    private static final long AFTER_REFUSAL_MS = 30_000;
+
     private final Cluster cluster;
 
     @Activate
@@ -116,7 +119,8 @@ public final class BalanceTask implements ClusterTask {
                 dueMs.put(duty, cluster.nowMs() + intervalMs);
                 logged.remove(duty);
             } catch (ApiException error) {
-                dueMs.put(duty, cluster.nowMs() + (cluster.nowMs() - beganMs) + CHORE_MS);
+                long restMs = AdminCalls.isTransient(error) ? CHORE_MS : AFTER_REFUSAL_MS;
+                dueMs.put(duty, cluster.nowMs() + (cluster.nowMs() - beganMs) + restMs);
                 Errors code = Errors.forException(error);
                 if (logged.put(duty, code) != code && lease.isHeld()) {
                     LOGGER.warn(

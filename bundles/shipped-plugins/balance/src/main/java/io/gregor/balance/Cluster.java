@@ -21,6 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -173,12 +174,12 @@ public final class Cluster {
         return time.hiResClockMs();
     }
 
-    /** All results of the node's services have their own time limits. */
+    /** All results of the node's services have their own time limits. A failure that is no answer of a broker can be retried. */
     static <T> T get(Future<T> result) {
         try {
             return result.get();
         } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof ApiException known ? known : new ApiException(failed);
+            throw failed.getCause() instanceof ApiException known ? known : new NetworkException(failed);
         } catch (InterruptedException interrupted) {
             throw new InterruptException(interrupted);
         }

@@ -28,13 +28,13 @@ import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.ReplicaInfo;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -52,6 +52,9 @@ final class ModelAdmin implements InvocationHandler {
 
     /** The partitions whose reassignments were accepted, in that order. */
     final List<TopicPartition> reassigned = new ArrayList<>();
+
+    /** If set, every call fails with it. */
+    KafkaException outage;
 
     int minIsr = 1;
     Supplier<Fate> beforeCall = () -> Fate.WORKS;
@@ -144,12 +147,15 @@ final class ModelAdmin implements InvocationHandler {
     private KafkaFuture<?> attempt(Supplier<?> action) {
         KafkaFutureImpl<Object> result = new KafkaFutureImpl<>();
         try {
+            if (outage != null) {
+                throw outage;
+            }
             Object value = fate == Fate.REQUEST_LOST ? null : action.get();
             if (fate != Fate.WORKS) {
                 throw Errors.NETWORK_EXCEPTION.exception();
             }
             result.complete(value);
-        } catch (ApiException error) {
+        } catch (KafkaException error) {
             result.completeExceptionally(error);
         }
         return result;
