@@ -163,7 +163,7 @@ class SecretsAreNowhereIT {
                         "listener.name.sasl_ssl.ssl.keystore.key=" + other.keyPem(),
                         "listener.name.sasl_ssl.ssl.keystore.certificate.chain=" + other.chainPem()))
                 .isTrue();
-        assertThat(node.isSet(admin, "acme.token=" + MARK + "-acme")).isTrue();
+        assertThat(node.isSet(admin, "acme.token=" + MARK + "-token")).isTrue();
         for (String bad : BAD) {
             assertThat(node.isSet(admin, bad)).as(bad).isFalse();
         }
@@ -303,7 +303,7 @@ class SecretsAreNowhereIT {
                         .matcher(revealed)
                         .results()
                         .map(MatchResult::group))
-                .containsExactlyInAnyOrder(MARK + "-acme", MARK + "-storage", MARK + "-console");
+                .containsExactlyInAnyOrder(MARK + "-acme", MARK + "-token", MARK + "-storage", MARK + "-console");
         assertThat(revealed).doesNotContain(TestKey.PASSWORD);
         assertThat(node.process().shell("config:show " + STORAGE_KEY).output()).contains(MARK + "-storage");
         assertHasNone(node.process().shell("config:show rsm.config.").output(), STORAGE_KEY);
