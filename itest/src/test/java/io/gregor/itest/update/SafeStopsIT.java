@@ -134,14 +134,25 @@ class SafeStopsIT {
                     .doesNotContain(key);
         }));
 
-        Operator first = new Operator(cluster.spec(1).home());
-        first.run("config:set log.cleaner.threads=2 --cluster");
-        first.run("change:undo");
-        soon().untilAsserted(() -> {
-            assertThat(cluster.shell(2, "change:list --local").output())
-                    .containsPattern("(?s)cleaner.threads.*cleaner.threads");
-            assertThat(cluster.shell(2, "change:undo --dry-run").output()).contains("max.connections");
-        });
+        // At least one of the two is not the active controller.
+        assertAnUndoIsNotUndone(1, "log.cleaner.threads");
+        assertAnUndoIsNotUndone(2, "num.replica.fetchers");
+    }
+
+    private static void assertAnUndoIsNotUndone(int origin, String key) {
+        Operator operator = new Operator(cluster.spec(origin).home());
+        operator.run("config:set " + key + "=2 --cluster");
+        awaitInEachJournal(key);
+        operator.run("change:undo");
+        awaitInEachJournal("(?s)" + key + ".*" + key);
+
+        Cluster.BROKERS.forEach(id -> soon().untilAsserted(() ->
+                assertThat(cluster.shell(id, "change:undo --dry-run").output()).contains("max.connections")));
+    }
+
+    private static void awaitInEachJournal(String pattern) {
+        Cluster.BROKERS.forEach(id -> soon().untilAsserted(() ->
+                assertThat(cluster.shell(id, "change:list --local").output()).containsPattern(pattern)));
     }
 
     @Test

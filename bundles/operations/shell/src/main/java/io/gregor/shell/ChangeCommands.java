@@ -106,12 +106,14 @@ public final class ChangeCommands implements CommandSet {
 
     private long lastOfOperator() {
         List<JournalEntry> open = new JournalText(changes.journal()).undoable(TopicChange::isIn);
-        // The metadata log does not say who made a change, or why. Only the journal of the node that took it does.
+        // Only the node that took a change knows who made it, and why. The controller gets it as an admin request,
+        // and the others from the metadata log.
         ClusterView view = cluster;
-        Set<Long> passedOver =
-                view != null && !open.isEmpty() && open.get(0).source().equals("log")
-                        ? new ClusterJournalText(view.journals().join()).notToUndo()
-                        : Set.of();
+        Set<Long> passedOver = view != null
+                        && !open.isEmpty()
+                        && Set.of("log", "admin").contains(open.get(0).source())
+                ? new ClusterJournalText(view.journals().join()).notToUndo()
+                : Set.of();
         return open.stream()
                 .map(JournalEntry::number)
                 .filter(number -> !passedOver.contains(number))
