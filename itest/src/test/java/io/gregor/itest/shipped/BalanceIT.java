@@ -17,10 +17,14 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,8 +66,18 @@ class BalanceIT {
         cluster.close();
     }
 
+    /** A rate that a failed test has left would stall the orders of all later ones. */
     @AfterEach
-    void deleteTopics() {
+    void reset() {
+        ConfigResource defaults = new ConfigResource(ConfigResource.Type.BROKER, "");
+        List<AlterConfigOp> removals = Stream.of(RATE, "balance.max.bytes.per.second")
+                .map(key -> new AlterConfigOp(new ConfigEntry(key, null), AlterConfigOp.OpType.DELETE))
+                .toList();
+        Waits.get(cluster.admin().incrementalAlterConfigs(Map.of(defaults, removals)).all());
+        deleteTopics();
+    }
+
+    private static void deleteTopics() {
         Waits.get(cluster.admin()
                 .deleteTopics(Waits.get(cluster.admin().listTopics().names()).stream()
                         .filter(name -> !name.startsWith("__"))
@@ -122,8 +136,6 @@ class BalanceIT {
         awaitShown("cancelled:");
         cluster.topics().awaitReplicas(partition, List.of(2));
         awaitThrottles(" " + RATE + "=2000", "cancelled " + THROTTLED + "=0:7");
-        run("config:unset " + RATE + " --cluster");
-        run("config:unset balance.max.bytes.per.second --cluster");
     }
 
     @Test
@@ -136,7 +148,6 @@ class BalanceIT {
         awaitDone();
         assertThat(cluster.topics().state(next).replicas()).containsExactly(1);
         awaitThrottles();
-        run("config:unset balance.max.bytes.per.second --cluster");
     }
 
     @Test

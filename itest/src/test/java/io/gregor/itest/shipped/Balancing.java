@@ -24,7 +24,7 @@ public final class Balancing {
         return spec.with(List.of("balance.reserve.percent=0"));
     }
 
-    /** The throttles among the cluster's defaults and on its topics, each as {@code TOPIC KEY=VALUE}. */
+    /** The throttles among the cluster's defaults and on its topics, each as {@code TOPIC KEY=VALUE}, sorted. */
     public static List<String> throttles(Admin admin) {
         List<ConfigResource> all = new ArrayList<>(List.of(new ConfigResource(ConfigResource.Type.BROKER, "")));
         Waits.get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
@@ -33,7 +33,7 @@ public final class Balancing {
         Waits.get(admin.describeConfigs(all).all()).forEach((resource, config) -> config.entries().stream()
                 .filter(entry -> !entry.isDefault() && entry.name().matches(".*\\.throttled\\..*|replica\\.alter\\..*"))
                 .forEach(entry -> found.add(resource.name() + " " + entry.name() + "=" + entry.value())));
-        return found;
+        return found.stream().sorted().toList();
     }
 
     /** The bytes that the new replicas of reassignments and of moves between disks lack, beside the largest replica. */

@@ -11,6 +11,8 @@ import io.gregor.itest.shipped.Operator;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,8 +237,10 @@ class FiltersAtFullSizeIT {
                 .toList();
     }
 
+    /** Large batches take turns, so the last response of a test waits for the work on all others. */
     private static ProduceResponse send(ProduceRequest request) throws IOException {
-        try (RawClient client = RawClient.connect(node.port())) {
+        InetSocketAddress address = new InetSocketAddress("127.0.0.1", node.port());
+        try (RawClient client = RawClient.connect(new Socket(), address, Waits.LIMIT, Waits.LIMIT)) {
             return (ProduceResponse) client.call(request, 0);
         }
     }
