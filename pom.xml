@@ -62,6 +62,7 @@
     <module>bundles/examples/example-masking</module>
     <module>bundles/examples/example-audit</module>
     <module>launcher/tools</module>
+    <module>launcher/compiler</module>
     <module>launcher</module>
     <module>sdk/test-support</module>
     <module>sdk/gregor-junit</module>

@@ -65,6 +65,30 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- lib/compiler/: the annotations are named again, because all other modules only compile against them. -->
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>compiler</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.component.annotations</artifactId>
+      <version>${osgi.component.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>${jspecify.version}</version>
+    </dependency>
+
     <!-- bundles/: src/main/assembly/gregor.xml says at which start level -->
     <dependency>
       <groupId>org.osgi</groupId>

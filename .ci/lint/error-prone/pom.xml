@@ -87,7 +87,7 @@
               <includes>
                 <include>bundles/*/*/src/main/java/**/*.java</include>
                 <include>launcher/src/main/java/**/*.java</include>
-                <include>launcher/tools/src/main/java/**/*.java</include>
+                <include>launcher/*/src/main/java/**/*.java</include>
                 <include>sdk/*/src/main/java/**/*.java</include>
               </includes>
               <createMissingPackageInfoClass>false</createMissingPackageInfoClass>

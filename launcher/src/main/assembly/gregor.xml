@@ -24,6 +24,11 @@
       </excludes>
     </fileSet>
     <fileSet>
+      <directory>src/main/examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>src/main/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
@@ -116,6 +121,17 @@
         <include>org.osgi:org.osgi.service.log</include>
         <include>org.slf4j:slf4j-api</include>
         <include>ch.qos.logback:*</include>
+      </includes>
+    </dependencySet>
+    <!-- The process that compiles source files. It is below lib/, because an update of any release copies that folder. -->
+    <dependencySet>
+      <outputDirectory>lib/compiler</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>io.gregor:compiler</include>
+        <include>biz.aQute.bnd:*</include>
+        <include>org.osgi:org.osgi.service.component.annotations</include>
+        <include>org.jspecify:jspecify</include>
       </includes>
     </dependencySet>
     <!-- Never in a node, so an update does not compare this folder. -->

@@ -22,7 +22,7 @@ class TreeTest {
                 .allSatisfy(folder -> assertThat(folder)
                         .matches("bundles/base/(api|engine|internal-api|shared)"
                                 + "|(bundles/(" + GROUPS + ")|sdk|itest|\\.ci/lint)/[^/]+"
-                                + "|launcher|launcher/tools|itest"));
+                                + "|launcher(/tools|/compiler)?|itest"));
     }
 
     @Test

@@ -16,17 +16,18 @@ import java.util.concurrent.TimeUnit;
 record WatchCommand(Invocation call) implements Command {
     private static final String USAGE =
             """
-            usage: gregor watch [PROJECT|JAR] [--home DIR]
+            usage: gregor watch [PROJECT|FILE] [--home DIR]
 
             Deploys a plugin now and after each change, and prints its state, until Ctrl-C. The previous
             version serves on if the build fails or the new one is broken. Run it as the node's user.
 
               PROJECT  a folder with pom.xml and src/, which mvnd or else mvn builds without tests
                        (default: the current folder)
-              JAR      a jar that something else builds
+              FILE     a Java file, which the node compiles, or a jar that something else builds
 
             examples:
               gregor watch --home /tmp/node1
+              gregor watch NeedsKey.java
               gregor watch build/libs/masking.jar
             """;
 
@@ -77,11 +78,12 @@ record WatchCommand(Invocation call) implements Command {
         if (Files.isRegularFile(given.resolve("pom.xml"))) {
             return given.toRealPath();
         }
-        if (Files.isRegularFile(given) && given.toString().endsWith(".jar")) {
+        if (Files.isRegularFile(given) && given.toString().matches("(?s).*\\.(jar|java)")) {
             // The jar itself may be a link, which each build points at another file.
             return Objects.requireNonNull(given.getParent()).toRealPath().resolve(given.getFileName());
         }
-        throw new UsageException("path=" + given.normalize() + " must be a folder with a pom.xml, or a jar");
+        throw new UsageException(
+                "path=" + given.normalize() + " must be a folder with a pom.xml, a jar or a Java file");
     }
 
     /** Waits for two equal readings, so that a file is not taken while it is written. */

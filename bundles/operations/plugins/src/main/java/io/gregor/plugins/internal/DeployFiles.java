@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 public record DeployFiles(Reports reports) implements ArtifactInstaller {
     private static final Logger LOGGER = LoggerFactory.getLogger(DeployFiles.class);
 
-    /** Notes, hidden files, copies in the making, and jars that were put aside. */
-    private static final Pattern EXPECTED =
-            Pattern.compile("(?is)README.*|\\..*|.*(~|\\.(removed|tmp|part|new|old|bak|disabled))");
+    /** Notes, hidden files, copies in the making, jars that were put aside, and what editors write during a save. */
+    private static final Pattern EXPECTED = Pattern.compile(
+            "(?is)README.*|[.#].*|\\d+|.*(~|___|\\.(removed|tmp|part|new|old|bak|disabled|orig|save|sw.))");
 
     /** Takes every file, or FileInstall would give a {@code .cfg} file to Configuration Admin. */
     @Override
@@ -37,14 +37,17 @@ public record DeployFiles(Reports reports) implements ArtifactInstaller {
     @Override
     public void update(File artifact) {
         String name = artifact.getName();
-        if (artifact.isDirectory() ? DeployFolder.isPluginFolder(name) : name.endsWith(".jar")) {
+        boolean isPlugin = artifact.isDirectory()
+                ? DeployFolder.isPluginFolder(name)
+                : name.endsWith(".jar") || DeployFolder.isSource(artifact.toPath());
+        if (isPlugin) {
             report(new FileChange(artifact.toPath(), false));
         } else if (artifact.isFile()) {
             advice(name).ifPresent(advice -> LOGGER.warn("file in deploy/ is ignored: file={}; {}", artifact, advice));
         }
     }
 
-    /** What to do with a file that is no jar; empty if nobody expects it to have an effect. */
+    /** What to do with a file that is no plugin; empty if nobody expects it to have an effect. */
     static Optional<String> advice(String name) {
         if (EXPECTED.matcher(name).matches()) {
             return Optional.empty();
@@ -57,7 +60,7 @@ public record DeployFiles(Reports reports) implements ArtifactInstaller {
                                 + " that plugin's folder";
                     case "zip", "gz", "tgz", "tar", "kar", "esa" ->
                         "the node unpacks no archive: copy the jars in it, or their folder, into deploy/";
-                    default -> "a plugin is a file whose name ends in .jar, or a folder with jars";
+                    default -> "a plugin is a file whose name ends in .jar or .java, or a folder with jars";
                 });
     }
 

@@ -145,7 +145,7 @@ public final class Deployer implements Plugins {
     private void takeReport() {
         FileChange change = parts.state().reports().pending().poll();
         if (change != null && change.isGone()) {
-            deployment.gone(change.file());
+            deployment.deleted(change.file());
         } else if (change != null) {
             deployment.changed(change.file());
         }

@@ -57,6 +57,11 @@ public final class DeployReport {
         }
     }
 
+    /** Reports that a part of a bundle that serves is never called. */
+    void incomplete(PluginBundle plugin, RefusedChangeException why) {
+        LOGGER.warn("a class of a plugin is never called: plugin={} reason={}; {}", plugin, why.reason(), why.advice());
+    }
+
     /** A plugin found at startup needs no entry if the journal already has this version as its latest. */
     private boolean isKnown(PluginBundle next) {
         Journal there = journal.get();

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.deploy;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.resident.plugins.PluginsState;
+import io.gregor.plugins.internal.jar.CompiledSources;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.ShippedJars;
 import io.gregor.plugins.internal.switching.ActivatedServices;
@@ -34,6 +35,7 @@ public record DeployerParts(
         BundleSwitch bundleSwitch,
         ClassSwitch classSwitch,
         UncalledFilters uncalledFilters,
+        IdlePlugins idlePlugins,
         DeployReport report,
         PluginsState state) {
     /**
@@ -60,7 +62,10 @@ public record DeployerParts(
         RoleServingStates servingStates = new RoleServingStates(state.bound());
         ReplacedPluginDrainer drainer =
                 new ReplacedPluginDrainer(servingStates, activated, installer, time, swapTimeoutMs);
-        JarIntake intake = new JarIntake(copies, state.work().count());
+        CompiledSources sources = new CompiledSources(
+                home, copies.resolve("compiler"), state.releases().known(), time);
+        JarIntake intake = new JarIntake(copies, state.work().count(), sources);
+        ClassSwitch classSwitch = new ClassSwitch(config);
         return new DeployerParts(
                 time,
                 calls,
@@ -72,8 +77,9 @@ public record DeployerParts(
                 servingStates,
                 drainer,
                 new BundleSwitch(installer, readinessCheck, servingStates, drainer, time),
-                new ClassSwitch(config),
+                classSwitch,
                 new UncalledFilters(servingStates, config),
+                new IdlePlugins(context, readinessCheck, classSwitch),
                 new DeployReport(state.bound().journal()),
                 state);
     }

@@ -11,6 +11,7 @@ import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import io.gregor.plugins.internal.switching.StepTimes;
+import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the jars and folders in {@code deploy/}. It checks and installs each one, groups them by symbolic name, and has
+ * Tracks the plugins in {@code deploy/}. It installs those that {@link FileArrivals} accepts, groups them by symbolic name, and has
  * {@link VersionSelector} bring the right version into service. Owned by the deployer thread.
  */
 public final class Deployment {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Deployment");
     private static final long SOON_MS = 20;
-    private static final long SETTLING_MS = 250;
     private static final long LATER_MS = 1_000;
 
     private final Path directory;
@@ -48,10 +48,9 @@ public final class Deployment {
     private final StockBundles stock;
     private final VersionSelector selector;
     private final Map<String, PluginVersions> byName = new TreeMap<>();
-    private final RefusedJars refused;
+    private final FileArrivals arrivals;
     private final KeptJars kept;
     private final PendingRemovals removals = new PendingRemovals();
-    private final SettlingFolders settling = new SettlingFolders();
     private boolean isStarted;
     private long lastDrop;
 
@@ -59,7 +58,7 @@ public final class Deployment {
         this.directory = directory;
         this.kept = new KeptJars(directory, parts.state().work().kept());
         this.parts = parts;
-        this.refused = new RefusedJars(parts.intake());
+        this.arrivals = new FileArrivals(parts, new Arrived());
         this.stock = new StockBundles(context);
         this.selector = new VersionSelector(parts, isNodeReady, this::codeWith);
     }
@@ -68,8 +67,7 @@ public final class Deployment {
     public void restore(Snapshot left) {
         new VersionSnapshots(byName, parts.drainer())
                 .restore(left.versions(), parts.time().nanoseconds());
-        refused.restore(left.unaccepted());
-        settling.restore(left.unaccepted().settling(), parts.time().nanoseconds());
+        arrivals.restore(left.unaccepted());
         lastDrop = left.lastDropNs();
         isStarted = left.isStarted();
         if (isStarted) {
@@ -80,47 +78,30 @@ public final class Deployment {
     /** What the next deployer needs. */
     public Snapshot snapshot() {
         return new Snapshot(
-                isStarted,
-                new VersionSnapshots(byName, parts.drainer()).take(),
-                refused.snapshot(settling.all()),
-                lastDrop);
+                isStarted, new VersionSnapshots(byName, parts.drainer()).take(), arrivals.snapshot(), lastDrop);
     }
 
-    /** Answers the commands that still wait, because the deployer stops. */
+    /** Answers the commands that still wait, and ends the compiler, because the deployer stops. */
     public void endCommands() {
+        parts.intake().sources().cancel();
         removals.end();
     }
 
-    /** Handles a jar or folder that was added or overwritten. The start does not wait for a folder to settle. */
+    /** Handles the report of a file that was added or overwritten. */
     public void changed(Path file) {
-        if (isStarted && Files.isDirectory(file) && !kept.has(file)) {
-            settling.add(file, parts.time().nanoseconds());
-        } else if (!kept.has(file)) {
-            check(file);
+        if (kept.has(file)) {
+            return;
+        }
+        if (isStarted) {
+            arrivals.changed(file);
+        } else {
+            arrivals.found(file);
         }
     }
 
-    private void check(Path file) {
-        long beganNs = parts.time().nanoseconds();
-        try {
-            Optional<JarIntake.CheckedJar> taken = parts.intake().take(file);
-            if (taken.isEmpty()) {
-                refused.incomplete(file, parts.time().hiResClockMs());
-                LOGGER.debug("jar is incomplete, waiting for the rest: file={}", file);
-                return;
-            }
-            StepTimes times = new StepTimes(beganNs);
-            times.done("check", parts.time().nanoseconds());
-            take(file, parts.shipped().inPlaceOf(file, taken.get()), times);
-        } catch (RefusedChangeException why) {
-            refuse(file, why);
-        } catch (IOException fault) {
-            if (Files.exists(file)) {
-                refuse(
-                        file,
-                        new RefusedChangeException("it cannot be read: " + fault, "give the node's user read access"));
-            }
-        }
+    /** Handles the report of a file that was deleted. */
+    public void deleted(Path file) {
+        arrivals.deleted(file);
     }
 
     private void take(Path file, JarIntake.CheckedJar taken, StepTimes times)
@@ -133,7 +114,6 @@ public final class Deployment {
             taken.delete();
             throw why;
         }
-        refused.remove(file);
         lastDrop = Math.max(lastDrop, taken.changedNs());
         long order = all.of(file).stream().mapToLong(PluginBundle::dropOrder).reduce(taken.changedNs(), Math::max);
         PluginBundle plugin =
@@ -193,15 +173,6 @@ public final class Deployment {
         }
     }
 
-    private void refuse(Path file, RefusedChangeException why) {
-        byName.values().forEach(all -> all.overwrite(file));
-        PluginBundle broken =
-                PluginBundle.refused(file, why.line(), parts.time().milliseconds());
-        refused.add(file, broken);
-        parts.report().refused(broken, why, null);
-        byName.values().forEach(selector::reconcile);
-    }
-
     /**
      * Makes a plugin on trial the live version of its name, and copies its jar into {@code deploy/} for the next start.
      *
@@ -221,14 +192,14 @@ public final class Deployment {
         var unused = classes.commit();
         lastDrop = Math.max(
                 lastDrop + 1, TimeUnit.MILLISECONDS.toNanos(parts.time().milliseconds()));
-        refused.remove(file);
+        arrivals.forget(file);
         selector.keep(all, onTrial.keptAs(file, lastDrop));
     }
 
     /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
     public Path placeOf(String name, Path jar) throws RefusedChangeException, IOException {
         parts.intake().checkDirectory(PluginFolder.createDeploy(directory));
-        Path file = directory.resolve(jar.getFileName());
+        Path file = directory.resolve(DeployFolder.copyName(jar));
         for (PluginVersions others : byName.values()) {
             if (!others.name().equals(name) && !others.of(file).isEmpty()) {
                 throw new RefusedChangeException(
@@ -271,14 +242,14 @@ public final class Deployment {
         return isStarted;
     }
 
-    /** Handles a jar that was deleted. The previous version, if any, serves again. */
+    /** Takes out the versions of a file that no longer exists. The previous version, if any, serves again. */
     public void gone(Path file) {
         if (kept.has(file)) {
             return; // the report is about what had this name before
         }
-        settling.remove(file);
-        refused.remove(file);
+        arrivals.forget(file);
         removeOtherNames(file, "");
+        parts.intake().sources().forget(file);
     }
 
     /** Starts the installed plugins and checks their readiness once. Called when every role has a dispatcher. */
@@ -287,11 +258,12 @@ public final class Deployment {
         selector.start();
         checkDirectory();
         byName.values().forEach(selector::reconcile);
+        arrivals.start();
     }
 
     /** Whether there are no jars, not even refused ones. */
     public boolean isEmpty() {
-        return byName.isEmpty() && refused.isEmpty();
+        return byName.isEmpty() && arrivals.isEmpty();
     }
 
     private void checkDirectory() {
@@ -309,9 +281,8 @@ public final class Deployment {
     /** Advances all pending switches, drains and removals. Returns the milliseconds until the next poll is due. */
     public long poll() {
         boolean isSoon = false;
-        recheckRefusedJars();
-        settling.settled(parts.time().nanoseconds()).forEach(this::check);
-        boolean isLater = !refused.isEmpty();
+        boolean isLater = false;
+        long arrivalsMs = arrivals.poll(isStarted);
         for (PluginVersions all : List.copyOf(byName.values())) {
             isSoon |= selector.poll(all);
             PluginBundle serving = all.serving();
@@ -321,15 +292,7 @@ public final class Deployment {
         byName.values().removeIf(PluginVersions::isEmpty);
         removals.poll();
         long nextMs = isSoon ? SOON_MS : isLater ? LATER_MS : ReplacedPluginDrainer.NEVER;
-        return Math.min(Math.min(drainMs, nextMs), settling.isEmpty() ? nextMs : SETTLING_MS);
-    }
-
-    private void recheckRefusedJars() {
-        refused.changed().forEach(this::changed);
-        RefusedChangeException incomplete = new RefusedChangeException(
-                "it is incomplete: its directory or one of its entries cannot be read",
-                "copy it again under a temporary name, then rename it");
-        refused.expireIncomplete(parts.time().hiResClockMs()).forEach(file -> refuse(file, incomplete));
+        return Math.min(Math.min(drainMs, nextMs), arrivalsMs);
     }
 
     /** Removes the plugin with this symbolic name or file name, and renames its jar to {@code *.removed}. */
@@ -349,10 +312,12 @@ public final class Deployment {
                     new Outcome(false, "jar cannot be renamed: " + fault + "; check the permissions of its directory"));
             return;
         }
-        plugin.requestedBy(who);
         PluginVersions all = byName.get(plugin.name());
+        PluginBundle serving = serving(plugin.name());
+        PluginBundle leaving = serving != null && serving.file().equals(file) ? serving : plugin;
+        leaving.requestedBy(who);
         gone(file);
-        removals.add(plugin, all, outcome);
+        removals.add(leaving, all, outcome);
     }
 
     private Optional<PluginBundle> find(String name) {
@@ -367,7 +332,7 @@ public final class Deployment {
 
     /** All plugins, without the bundles of the distribution. */
     public List<PluginBundle> shown() {
-        List<PluginBundle> all = new ArrayList<>(refused.shown());
+        List<PluginBundle> all = new ArrayList<>(arrivals.shown());
         byName.values().forEach(one -> all.addAll(one.inOrder()));
         parts.drainer().leaving().stream().filter(one -> !all.contains(one)).forEach(all::add);
         all.removeIf(PluginBundle::isStock);
@@ -389,5 +354,24 @@ public final class Deployment {
     /** The parts, for trials. */
     public DeployerParts parts() {
         return parts;
+    }
+
+    private final class Arrived implements FileArrivals.Versions {
+        @Override
+        public void accept(Path file, JarIntake.CheckedJar taken, StepTimes times)
+                throws RefusedChangeException, IOException {
+            take(file, taken, times);
+        }
+
+        @Override
+        public void overwritten(Path file) {
+            byName.values().forEach(all -> all.overwrite(file));
+            byName.values().forEach(selector::reconcile);
+        }
+
+        @Override
+        public void gone(Path file) {
+            Deployment.this.gone(file);
+        }
     }
 }

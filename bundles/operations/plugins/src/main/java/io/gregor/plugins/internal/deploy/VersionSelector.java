@@ -94,10 +94,17 @@ final class VersionSelector {
         return all.candidate() != null;
     }
 
-    /** A version with a filter that no request reaches serves, but waits, for instance for a listener or a handler. */
+    /** A version that can do nothing, or has a filter that no request reaches, serves but waits: for a listener, say. */
     private void show(PluginBundle serving, String notReady) {
-        String reason =
-                notReady.isEmpty() ? parts.uncalledFilters().reason(serving).orElse("") : notReady;
+        String reason = !notReady.isEmpty()
+                ? notReady
+                : parts.uncalledFilters()
+                        .reason(serving)
+                        .or(() -> parts.idlePlugins().reason(serving).map(RefusedChangeException::line))
+                        .orElse("");
+        if (reason.isEmpty() && serving.state() != State.LIVE) {
+            parts.intake().sources().markGood(serving.file(), serving.version());
+        }
         serving.become(reason.isEmpty() ? State.LIVE : State.WAITING, reason, time.milliseconds());
     }
 
@@ -111,11 +118,11 @@ final class VersionSelector {
         }
     }
 
-    /** Installs a superseded version again, from the current content of its file. */
+    /** Installs a superseded version again, from the current content of its file, or from its source file's bundle. */
     private boolean install(PluginVersions all, PluginBundle plugin) {
         try {
             JarIntake.CheckedJar taken = parts.intake()
-                    .take(plugin.file())
+                    .take(parts.intake().sources().contentOf(plugin.file(), plugin.version()))
                     .orElseThrow(() -> new RefusedChangeException("it has become incomplete", "copy it there again"));
             parts.installer()
                     .install(
@@ -187,12 +194,16 @@ final class VersionSelector {
 
     private void switchTo(PluginVersions all, PluginBundle next, String notReady) throws RefusedChangeException {
         PluginBundle previous = all.serving();
+        if (previous != null && !previous.isFileGone()) {
+            parts.idlePlugins().checkReplacement(next, previous);
+        }
         var unused = prepareClasses(all, next).commit();
         next.times().done("ready", time.nanoseconds());
         serve(all, next);
         next.times().done("switch", time.nanoseconds());
         show(next, notReady);
         parts.report().serves(next, previous, next.sinceDropMs(time.milliseconds()));
+        parts.idlePlugins().forgottenClass(next).ifPresent(why -> parts.report().incomplete(next, why));
         next.served();
     }
 

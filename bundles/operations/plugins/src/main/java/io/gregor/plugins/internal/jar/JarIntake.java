@@ -1,6 +1,8 @@
 package io.gregor.plugins.internal.jar;
 
 import io.gregor.internal.plugin.Plugins.Origin;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +14,15 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies a jar or a folder of jars to a private directory and checks the copy. The checked bytes are therefore the installed ones, even if
+ * Copies a jar, a folder of jars or the bundle of a source file to a private directory, and checks the copy. The checked bytes are therefore the installed ones, even if
  * the file is overwritten meanwhile. Owned by the deployer thread.
  */
 public final class JarIntake {
@@ -29,18 +33,23 @@ public final class JarIntake {
     private final List<JarCheck> checks = new CopyOnWriteArrayList<>();
     private @Nullable FileOwnership ownership;
     private final AtomicLong count;
+    private final CompiledSources sources;
 
     /**
-     * Creates an intake without additional checks.
+     * Creates an intake without additional checks, and without a compiler.
      *
      * @param copies the directory for the copies; it belongs to this process alone
      */
     public JarIntake(Path copies) {
-        this(copies, new AtomicLong());
+        this(
+                copies,
+                new AtomicLong(),
+                new CompiledSources(copies, copies, new AtomicReference<>(List.of()), Time.SYSTEM));
     }
 
     /** Numbers its copies after those of a previous intake, which may still be in use. */
-    public JarIntake(Path copies, AtomicLong count) {
+    public JarIntake(Path copies, AtomicLong count, CompiledSources sources) {
+        this.sources = sources;
         this.count = count;
         this.copies = copies;
     }
@@ -78,7 +87,7 @@ public final class JarIntake {
     }
 
     /**
-     * Copies and checks a jar or a folder.
+     * Copies and checks a jar or a folder. For a source file it waits for the compiler, unless {@link #compileAhead} has.
      *
      * @return empty if it is incomplete, usually because it is still being written
      * @throws RefusedChangeException if it must not be used
@@ -109,7 +118,11 @@ public final class JarIntake {
 
     private Optional<CheckedJar> takeJar(Path file, Path copy) throws RefusedChangeException, IOException {
         long changedNs = changedNs(file);
-        Files.copy(file, copy);
+        if (DeployFolder.isSource(file)) {
+            sources.copyBundle(readSource(file), copy);
+        } else {
+            Files.copy(file, copy);
+        }
         if (!JarCompleteness.isComplete(copy)) {
             return Optional.empty();
         }
@@ -117,6 +130,45 @@ public final class JarIntake {
                 BundleManifest.isBundle(copy) ? BundleManifest.read(copy) : PlainManifest.of(file, List.of(copy));
         check(copy);
         return Optional.of(new CheckedJar(copy, manifest, changedNs));
+    }
+
+    /** Has a source file compiled in the background. Returns whether {@link #take} would give its result at once. */
+    public boolean compileAhead(Path file) {
+        try {
+            checkOwner(file);
+            return sources.compileAhead(readSource(file));
+        } catch (RefusedChangeException | IOException forTake) {
+            return true;
+        }
+    }
+
+    /** The jar of a source file's last good version, if the file or the release has changed since. */
+    public Optional<Path> earlierVersion(Path file) {
+        return sources.lastGood(file).filter(this::passes).filter(jar -> !isUnchanged(file));
+    }
+
+    private boolean isUnchanged(Path source) {
+        try {
+            return sources.isLastGood(SourceFile.read(source));
+        } catch (RefusedChangeException | IOException unusable) {
+            return false;
+        }
+    }
+
+    private SourceFile readSource(Path file) throws RefusedChangeException, IOException {
+        SourceFile source = SourceFile.read(file);
+        if (!passes(file)) {
+            throw new RefusedChangeException(
+                    "a source file has no signature, but " + GregorConfigs.PLUGIN_TRUSTSTORE_LOCATION_CONFIG
+                            + " is set",
+                    "deploy it on a test node, sign the jar in that node's compiled/, and deploy that jar here");
+        }
+        return source;
+    }
+
+    /** The bundles of source files. */
+    public CompiledSources sources() {
+        return sources;
     }
 
     /** A folder and its jars are a class path, whatever their manifests say. */
@@ -138,7 +190,12 @@ public final class JarIntake {
             return Optional.empty();
         }
         if (jars.isEmpty()) {
-            throw new RefusedChangeException("the folder has no jar", "put the plugin's jars into it, or delete it");
+            throw new RefusedChangeException(
+                    "the folder has no jar",
+                    others.stream().anyMatch(DeployFolder::isSource)
+                            ? "a folder is never compiled: put one source file directly into deploy/, or build several"
+                                    + " into a jar (docs/extend/write-a-plugin.md)"
+                            : "put the plugin's jars into it, or delete it");
         }
         for (Path jar : jars) {
             try {

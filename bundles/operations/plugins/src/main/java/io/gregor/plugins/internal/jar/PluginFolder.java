@@ -78,17 +78,20 @@ public final class PluginFolder {
 
     /** The SHA-256 of a jar, or of the {@link #files} of a folder with their paths in it. */
     public static String digest(Path plugin) throws IOException {
-        MessageDigest digest;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java lacks algorithm=SHA-256", missing);
-        }
+        MessageDigest digest = sha256();
         for (Path file : files(plugin)) {
             digest.update(Utils.utf8(plugin.relativize(file) + "\0" + Files.size(file) + "\0"));
             Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("this Java lacks algorithm=SHA-256", missing);
+        }
     }
 
     /** An unused name beside a jar or folder in {@code deploy/}, under which the node ignores it. */

@@ -8,9 +8,9 @@ import io.gregor.shared.services.PropertyValues;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
@@ -63,12 +63,10 @@ public record OfferedService(
         return isA(RequestHandler.class) || isA(RequestFilter.class) || isA(RecordFilter.class);
     }
 
-    /** A key that both serve in the same role. */
-    public Optional<String> sharedKey(OfferedService other) {
+    /** The keys that both serve in the same role. */
+    public Stream<String> sharedKeys(OfferedService other) {
         boolean isSameRole = served().stream().anyMatch(other.served()::contains);
-        return keys.stream()
-                .filter(key -> isSameRole && other.keys.contains(key))
-                .findFirst();
+        return keys.stream().filter(key -> isSameRole && other.keys.contains(key));
     }
 
     private Set<String> served() {

@@ -10,6 +10,7 @@ import io.gregor.plugins.internal.code.BundleCode;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.shared.properties.DeployFolder;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -59,10 +60,16 @@ public final class PluginBundle {
         return made;
     }
 
-    /** A jar that was refused before installation. It is listed under its file name. */
+    /** A file that was refused before installation. */
     public static PluginBundle refused(Path file, String reason, long nowMs) {
-        PluginBundle made = new PluginBundle(String.valueOf(file.getFileName()), "", file, false, nowMs, State.BROKEN);
-        made.become(State.BROKEN, reason, nowMs);
+        return ofFile(file, State.BROKEN, reason, nowMs);
+    }
+
+    /** A file without a bundle. Only a source file tells its plugin's name, so any other is listed under its file name. */
+    public static PluginBundle ofFile(Path file, State state, String reason, long nowMs) {
+        String name = DeployFolder.isSource(file) ? DeployFolder.className(file) : String.valueOf(file.getFileName());
+        PluginBundle made = new PluginBundle(name, "", file, false, nowMs, state);
+        made.become(state, reason, nowMs);
         return made;
     }
 
@@ -175,7 +182,7 @@ public final class PluginBundle {
         become(State.BEHIND, "", nowMs);
     }
 
-    /** Its jar or folder. A shipped plugin may be installed from the release's copy instead. */
+    /** Its jar, folder or source file. A shipped plugin may be installed from the release's copy instead. */
     public Path file() {
         return file;
     }

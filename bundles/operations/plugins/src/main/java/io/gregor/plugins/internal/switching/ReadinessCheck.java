@@ -75,6 +75,13 @@ public final class ReadinessCheck {
                 .toList();
     }
 
+    /** The classes of a bundle's components, enabled or not. */
+    public Set<String> classes(Bundle bundle) {
+        Set<String> names = new TreeSet<>();
+        runtime.getComponentDescriptionDTOs(bundle).forEach(one -> names.add(one.implementationClass));
+        return names;
+    }
+
     private BundleReadiness check(ComponentDescriptionDTO component, Set<String> excused) {
         List<BundleReadiness> waiting = new ArrayList<>();
         for (ComponentConfigurationDTO one : runtime.getComponentConfigurationDTOs(component)) {

@@ -37,17 +37,12 @@ final class PluginContent {
         }
     }
 
-    /** Packs the checked copy under the name of its original. */
+    /** Packs the checked copy under the name of its original. For a source file, that is its bundle. */
     static Change pack(Path original, JarIntake.CheckedJar taken) throws IOException {
         Path copy = taken.copy();
         String name = taken.manifest().symbolicName();
         Map<String, String> content = new HashMap<>(Map.of(
-                FILE,
-                String.valueOf(original.getFileName()),
-                Change.SUBJECT,
-                name,
-                Change.DIGEST,
-                PluginFolder.digest(copy)));
+                FILE, DeployFolder.copyName(original), Change.SUBJECT, name, Change.DIGEST, PluginFolder.digest(copy)));
         for (Path file : PluginFolder.files(copy)) {
             content.put(
                     file.equals(copy) ? JAR : "/" + copy.relativize(file),

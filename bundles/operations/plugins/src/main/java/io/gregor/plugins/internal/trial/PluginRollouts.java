@@ -87,7 +87,7 @@ public final class PluginRollouts implements RolloutKind {
             trials.checkName(name);
             PluginBundle serving = deployment.serving(name);
             if (serving != null && !serving.isStock()) {
-                return readJar(serving.file());
+                return readJar(serving.file(), contentOf(serving));
             }
             if (!PluginRemoval.versions(deployment, name).isEmpty()) {
                 throw new RefusedChangeException(
@@ -104,7 +104,7 @@ public final class PluginRollouts implements RolloutKind {
                 .findFirst()
                 .orElseThrow(() -> new RefusedChangeException(
                         "no live plugin: name=" + name, "give a name from plugin:list, or the absolute path of a jar"));
-        Change change = readJar(live.file());
+        Change change = readJar(live.file(), contentOf(live));
         if (!PluginContent.isShipped(change) && !change.title().equals(live.name() + " " + live.version())) {
             throw new RefusedChangeException(
                     "file=" + live.file() + " no longer holds the live version " + live.version(),
@@ -113,12 +113,21 @@ public final class PluginRollouts implements RolloutKind {
         return change;
     }
 
+    /** A source file may have been saved again since, or be broken. */
+    private Path contentOf(PluginBundle version) {
+        return deployment.parts().intake().sources().contentOf(version.file(), version.version());
+    }
+
     private Change readJar(Path jar) throws RefusedChangeException, IOException {
+        return readJar(jar, jar);
+    }
+
+    private Change readJar(Path jar, Path content) throws RefusedChangeException, IOException {
         if (!Files.isRegularFile(jar) && !Files.isDirectory(jar)) {
             throw new RefusedChangeException("no jar: file=" + jar, "give its path on the machine of this node");
         }
-        PluginContent.checkSize(jar);
-        JarIntake.CheckedJar taken = shipped.takeForDeploy(jar);
+        PluginContent.checkSize(content);
+        JarIntake.CheckedJar taken = shipped.takeForDeploy(content);
         try {
             Change change = PluginContent.pack(jar, taken);
             if (!shipped.isShipped(jar, taken)) {
@@ -225,7 +234,7 @@ public final class PluginRollouts implements RolloutKind {
                     || serving.isStock()
                     || serving.origin() != taken.origin()
                     || !serving.version().equals(version)
-                    || !PluginFolder.digest(serving.file()).equals(PluginFolder.digest(jar));
+                    || !PluginFolder.digest(contentOf(serving)).equals(PluginFolder.digest(jar));
             effect = isNeeded
                     ? (serving == null ? "(none)" : serving.version()) + " -> " + version
                     : "has this jar already, and keeps it in any case";

@@ -84,8 +84,9 @@ final class TrialEligibility {
     private static void checkRanking(OfferedService handler, List<OfferedService> others)
             throws RefusedChangeException {
         for (OfferedService other : others) {
-            String key =
-                    other.isA(RequestHandler.class) ? handler.sharedKey(other).orElse("") : "";
+            String key = other.isA(RequestHandler.class)
+                    ? handler.sharedKeys(other).findFirst().orElse("")
+                    : "";
             if (!key.isEmpty() && other.ranking() >= handler.ranking()) {
                 throw new RefusedChangeException(
                         "after the trial it would not serve api.key=" + key + ": service.ranking=" + handler.ranking()

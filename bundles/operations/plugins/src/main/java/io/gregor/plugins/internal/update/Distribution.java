@@ -27,6 +27,9 @@ record Distribution(Path directory, Version version) {
     /** It is copied with a release. Its jars are no parts, since only the enabled ones count: see {@link PluginPlan}. */
     private static final String PLUGINS = "plugins";
 
+    /** Its jars are no parts either: the node starts a new process with the running release's for each source file. */
+    private static final String COMPILER = "lib/compiler";
+
     private static final Pattern LAUNCHER = Pattern.compile("launcher-(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})(\\D.*)?\\.jar");
     private static final Pattern CLASS_ARCHIVE = Pattern.compile("classes-\\w+\\.jsa.*");
     private static final Pattern JAR_VERSION = Pattern.compile("-\\d[^/]*\\.jar$");
@@ -69,6 +72,7 @@ record Distribution(Path directory, Version version) {
             Path path = directory.relativize(file);
             if (Files.isRegularFile(file)
                     && !path.startsWith(PLUGINS)
+                    && !path.startsWith(COMPILER)
                     && parts.put(partName(file, path), file) != null) {
                 throw new RefusedChangeException(
                         "it has two versions of file=" + path, "unpack the release into an empty folder");

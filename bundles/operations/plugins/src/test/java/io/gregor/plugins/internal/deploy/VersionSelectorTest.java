@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.api.RequestHandler;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.FakeFramework;
@@ -94,8 +95,29 @@ class VersionSelectorTest {
     }
 
     @Test
+    void aHandlerThatDoesNotOutrankTheDistributionsIsNotLive() throws IOException {
+        deploy(node.next("com.example"));
+
+        assertThat(shown().state()).isEqualTo(State.WAITING);
+        assertThat(shown().reason()).contains("it does nothing", "api.key=0", "@ServiceRanking(100)");
+    }
+
+    @Test
+    void aVersionThatDoesNothingReplacesNoneThatWorks() throws IOException {
+        Stub working = node.next("com.example");
+        working.offerOnly(RequestHandler.class.getName(), 10_000);
+        deploy(working);
+
+        deploy(node.next("com.example"));
+
+        assertThat(node.deployment.serving("com.example").bundleId()).isEqualTo(working.id);
+        assertThat(node.journal).last().asString().contains("REFUSED", "it does nothing");
+    }
+
+    @Test
     void aPluginThatReplacesNothingMayWaitWithoutLimit() throws IOException {
         Stub plugin = node.next("com.example");
+        plugin.offerOnly(RequestHandler.class.getName(), 10_000);
         plugin.waitForService();
         deploy(plugin);
 

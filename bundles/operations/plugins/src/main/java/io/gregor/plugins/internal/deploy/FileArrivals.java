@@ -1,0 +1,181 @@
+package io.gregor.plugins.internal.deploy;
+
+import io.gregor.internal.resident.plugins.PluginsState.Unaccepted;
+import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
+import io.gregor.plugins.internal.switching.StepTimes;
+import io.gregor.shared.properties.DeployFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows a file in {@code deploy/} from its event until it has passed the checks or is refused. A jar may be incomplete, a
+ * folder must settle, and a source file is compiled. Owned by the deployer thread.
+ */
+final class FileArrivals {
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Deployment");
+    private static final long COMPILING_MS = 50;
+    private static final long SETTLING_MS = 250;
+    private static final long REFUSED_MS = 1_000;
+
+    private final DeployerParts parts;
+    private final Versions versions;
+    private final RefusedJars refused;
+    private final SettlingFolders settling = new SettlingFolders();
+    private final PendingSources sources;
+
+    /** Takes what becomes of each file. */
+    interface Versions {
+        /** The file has a new version. Takes over the copy. */
+        void accept(Path file, JarIntake.CheckedJar taken, StepTimes times) throws RefusedChangeException, IOException;
+
+        /** The file has content that cannot be used. */
+        void overwritten(Path file);
+
+        /** The file is deleted. */
+        void gone(Path file);
+    }
+
+    FileArrivals(DeployerParts parts, Versions versions) {
+        this.parts = parts;
+        this.versions = versions;
+        refused = new RefusedJars(parts.intake());
+        sources = new PendingSources(parts.time(), parts.intake()::compileAhead);
+    }
+
+    /** Replaces all files with those that a previous deployer has left. */
+    void restore(Unaccepted left) {
+        refused.restore(left);
+        Set<Path> folders = new HashSet<>(left.settling());
+        folders.removeIf(DeployFolder::isSource);
+        settling.restore(folders, parts.time().nanoseconds());
+        sources.all().forEach(sources::remove);
+        left.settling().stream().filter(DeployFolder::isSource).sorted().forEach(sources::add);
+    }
+
+    Unaccepted snapshot() {
+        Set<Path> waiting = new HashSet<>(settling.all());
+        waiting.addAll(sources.all());
+        return refused.snapshot(Set.copyOf(waiting));
+    }
+
+    /**
+     * Handles a file that is there before the plugins start, without waiting for it to settle. If a source file has changed
+     * since its last good version, that version comes first, and {@link #start} replaces it as after any save.
+     */
+    void found(Path file) {
+        Optional<Path> lastGood = parts.intake().earlierVersion(file);
+        if (lastGood.isPresent()) {
+            check(file, lastGood.get());
+            sources.add(file);
+        } else {
+            check(file, file);
+        }
+    }
+
+    /** Waits for the compiler, so that the node's first request meets the files as they are now. */
+    void start() {
+        for (Path file : sources.all().stream().filter(Files::exists).sorted().toList()) {
+            sources.remove(file);
+            check(file, file);
+        }
+        parts.intake().sources().tidy();
+    }
+
+    /** Handles a file that was added or overwritten while the plugins run. */
+    void changed(Path file) {
+        if (DeployFolder.isSource(file)) {
+            refused.remove(file);
+            sources.add(file);
+        } else if (Files.isDirectory(file)) {
+            settling.add(file, parts.time().nanoseconds());
+        } else {
+            check(file, file);
+        }
+    }
+
+    /** Handles a file that was deleted. */
+    void deleted(Path file) {
+        if (DeployFolder.isSource(file)) {
+            sources.add(file);
+        } else {
+            versions.gone(file);
+        }
+    }
+
+    /** Ends whatever this file waits for. */
+    void forget(Path file) {
+        settling.remove(file);
+        refused.remove(file);
+        sources.remove(file);
+    }
+
+    /** Takes the files whose wait is over. Returns the milliseconds until the next poll is due. */
+    long poll(boolean isStarted) {
+        refused.changed().forEach(this::changed);
+        RefusedChangeException incomplete = new RefusedChangeException(
+                "it is incomplete: its directory or one of its entries cannot be read",
+                "copy it again under a temporary name, then rename it");
+        refused.expireIncomplete(parts.time().hiResClockMs()).forEach(file -> refuse(file, incomplete));
+        settling.settled(parts.time().nanoseconds()).forEach(folder -> check(folder, folder));
+        if (isStarted) {
+            sources.poll(file -> check(file, file), versions::gone);
+        }
+        if (!sources.isEmpty()) {
+            return COMPILING_MS;
+        }
+        parts.intake().sources().cancel();
+        return !settling.isEmpty() ? SETTLING_MS : refused.isEmpty() ? ReplacedPluginDrainer.NEVER : REFUSED_MS;
+    }
+
+    private void check(Path file, Path content) {
+        long beganNs = parts.time().nanoseconds();
+        try {
+            Optional<JarIntake.CheckedJar> taken = parts.intake().take(content);
+            if (taken.isEmpty()) {
+                refused.incomplete(file, parts.time().hiResClockMs());
+                LOGGER.debug("jar is incomplete, waiting for the rest: file={}", file);
+                return;
+            }
+            StepTimes times = new StepTimes(beganNs);
+            times.done("check", parts.time().nanoseconds());
+            refused.remove(file);
+            versions.accept(file, parts.shipped().inPlaceOf(file, taken.get()), times);
+        } catch (RefusedChangeException why) {
+            refuse(file, why);
+        } catch (IOException fault) {
+            if (Files.exists(file)) {
+                refuse(
+                        file,
+                        new RefusedChangeException("it cannot be read: " + fault, "give the node's user read access"));
+            }
+        }
+    }
+
+    private void refuse(Path file, RefusedChangeException why) {
+        PluginBundle broken =
+                PluginBundle.refused(file, why.line(), parts.time().milliseconds());
+        refused.add(file, broken);
+        parts.report().refused(broken, why, null);
+        versions.overwritten(file);
+    }
+
+    /** The files that are refused, or wait for the compiler. */
+    List<PluginBundle> shown() {
+        return Stream.concat(refused.shown().stream(), sources.shown().stream()).toList();
+    }
+
+    boolean isEmpty() {
+        return refused.isEmpty() && sources.isEmpty();
+    }
+}

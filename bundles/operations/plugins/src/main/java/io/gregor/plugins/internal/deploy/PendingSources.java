@@ -1,0 +1,78 @@
+package io.gregor.plugins.internal.deploy;
+
+import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.utils.Time;
+
+/**
+ * The source files that were saved or deleted, and are not handled yet. They are compiled one at a time, while the deployer
+ * goes on with its other work. Many editors save by renaming or deleting the file first, so a missing file counts as
+ * deleted only after a while. Owned by the deployer thread.
+ */
+final class PendingSources {
+    static final long MISSING_MS = 2_000;
+
+    private final Time time;
+    private final Predicate<Path> compileAhead;
+    private final Map<Path, PluginBundle> oldestFirst = new LinkedHashMap<>();
+    private final Map<Path, Long> missingSinceMs = new HashMap<>();
+
+    /** The predicate has a file compiled in the background, and tells whether that is over. */
+    PendingSources(Time time, Predicate<Path> compileAhead) {
+        this.time = time;
+        this.compileAhead = compileAhead;
+    }
+
+    void add(Path file) {
+        oldestFirst.computeIfAbsent(
+                file, first -> PluginBundle.ofFile(file, State.WAITING, "it is being compiled", time.milliseconds()));
+    }
+
+    void remove(Path file) {
+        oldestFirst.remove(file);
+        missingSinceMs.remove(file);
+    }
+
+    Set<Path> all() {
+        return Set.copyOf(oldestFirst.keySet());
+    }
+
+    boolean isEmpty() {
+        return oldestFirst.isEmpty();
+    }
+
+    /** The files that wait for the compiler, for the plugin list. */
+    List<PluginBundle> shown() {
+        return oldestFirst.values().stream()
+                .filter(one -> !missingSinceMs.containsKey(one.file()))
+                .toList();
+    }
+
+    /** Gives up the next file that is compiled, and those that have stayed away. */
+    void poll(Consumer<Path> compiled, Consumer<Path> deleted) {
+        boolean isCompilerFree = true;
+        long nowMs = time.hiResClockMs();
+        for (Path file : List.copyOf(oldestFirst.keySet())) {
+            if (Files.exists(file)) {
+                missingSinceMs.remove(file);
+                if (isCompilerFree && compileAhead.test(file)) {
+                    remove(file);
+                    compiled.accept(file);
+                }
+                isCompilerFree = false;
+            } else if (nowMs - missingSinceMs.computeIfAbsent(file, first -> nowMs) >= MISSING_MS) {
+                remove(file);
+                deleted.accept(file);
+            }
+        }
+    }
+}
