@@ -126,7 +126,7 @@ public final class SharedNode {
         }
         await().atMost(LIMIT).pollDelay(Duration.ZERO).untilAsserted(() -> assertThat(
                         node.shell("plugin:list").output())
-                .doesNotContain(".jar", "io.gregor."));
+                .doesNotContain(".jar", ".java", "io.gregor."));
     }
 
     /** Deletes the dynamic settings of a broker or, with an empty id, the defaults of the cluster. */

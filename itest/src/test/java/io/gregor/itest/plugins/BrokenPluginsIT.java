@@ -133,6 +133,7 @@ class BrokenPluginsIT {
     void pluginStartsWhenItsMissingPackageIsDeployed() throws Exception {
         Path needs = PluginJar.named("io.gregor.itest.needs", "1.0.0")
                 .imports("com.example.later")
+                .header("Export-Package", "com.example.needs")
                 .writeTo(deploy.resolve("needs.jar"));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(list()).contains("it needs com.example.later"));
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
-import io.gregor.itest.plugins.plain.Edition;
+import io.gregor.itest.plugins.plain.RulesPolicy;
 import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public class CatchUpCases {
     private void folder(int broker, String rules) throws IOException {
         Path hidden = deploy(broker).resolve(".rules");
         PluginJar.plain()
-                .classes(Edition.class)
+                .classes(RulesPolicy.class)
                 .writeTo(Files.createDirectories(hidden.resolve("libs")).resolve("a.jar"));
         Files.writeString(hidden.resolve("rules.txt"), rules);
         Files.move(Folders.protect(hidden), hidden.resolveSibling("rules-1.0"));

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.plugins.plain.Edition;
 import io.gregor.itest.plugins.plain.KafkaPlugins;
+import io.gregor.itest.plugins.plain.RulesPolicy;
 import io.gregor.testkit.Folders;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
@@ -194,7 +195,7 @@ class PlainJarsIT {
     void aFolderThatOthersCanChangeIsTakenOnceTheyCannot() throws Exception {
         Path hidden = Folders.protect(Files.createDirectory(deploy.resolve(".open")));
         Files.setPosixFilePermissions(
-                PluginJar.plain().classes(Utils.class).writeTo(hidden.resolve("a.jar")),
+                PluginJar.plain().classes(RulesPolicy.class).writeTo(hidden.resolve("a.jar")),
                 PosixFilePermissions.fromString("rw-rw-rw-"));
         Path jar = Files.move(hidden, deploy.resolve("open")).resolve("a.jar");
         awaitListed("open .*broken .*chmod go-w .*/open/a.jar");

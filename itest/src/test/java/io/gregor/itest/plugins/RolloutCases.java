@@ -3,10 +3,12 @@ package io.gregor.itest.plugins;
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -86,6 +88,26 @@ public class RolloutCases {
                     .contains("1.0.0", "live")
                     .doesNotContain("1.1.0"));
         }
+    }
+
+    @Test
+    void sourceFileReachesAllAsItsLastGoodBundleAndIsRemovedAgain() throws IOException {
+        Path source = deploy(1).resolve("NeedsKey.java");
+        Files.copy(GregorProcess.DISTRIBUTION.resolve("examples/NeedsKey.java"), source);
+        soon().until(() -> shell(1, 0, "plugin:list state=live").contains("NeedsKey"));
+        Files.writeString(source, "class Unfinished {");
+
+        assertThat(rollout(1, 0, "plugin:rollout NeedsKey --allow-idle" + BRIEFLY))
+                .contains("node 1: has this jar already", "rolled out", "nodes=1,2,3");
+        for (int broker : List.of(2, 3)) {
+            assertThat(deploy(broker).resolve("NeedsKey.jar"))
+                    .hasSameBinaryContentAs(deploy(1).resolveSibling("compiled/NeedsKey.jar"));
+            soon().until(() -> shell(broker, 0, "plugin:list state=live").contains("NeedsKey"));
+        }
+
+        assertThat(rollout(2, 0, "plugin:remove NeedsKey --cluster")).contains("rolled out", "nodes=1,2,3");
+        Cluster.BROKERS.forEach(
+                broker -> soon().until(() -> !shell(broker, 0, "plugin:list").contains("NeedsKey")));
     }
 
     @Test

@@ -73,7 +73,9 @@ class BalanceIT {
         List<AlterConfigOp> removals = Stream.of(RATE, "balance.max.bytes.per.second")
                 .map(key -> new AlterConfigOp(new ConfigEntry(key, null), AlterConfigOp.OpType.DELETE))
                 .toList();
-        Waits.get(cluster.admin().incrementalAlterConfigs(Map.of(defaults, removals)).all());
+        Waits.get(cluster.admin()
+                .incrementalAlterConfigs(Map.of(defaults, removals))
+                .all());
         deleteTopics();
     }
 

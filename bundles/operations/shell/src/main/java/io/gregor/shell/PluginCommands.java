@@ -229,7 +229,7 @@ public final class PluginCommands implements CommandSet {
             details = "See docs/operate/plugins.md#try-a-plugin-on-some-connections.")
     @Descriptor("puts a jar on trial for a share of the connections; the node removes it if it exceeds a limit")
     @Arguments({
-        "FILE: the jar, on the node's machine",
+        "FILE: the jar or Java file, on the node's machine",
         "[--share N%]: the share of connections; default 10%, or 100% with --for",
         "[--for TIME]: keeps the plugin once it has stayed within its limits this long (90s, 10m,"
                 + " 2h); by default, the trial has no end",
@@ -299,7 +299,7 @@ public final class PluginCommands implements CommandSet {
             details = "See docs/operate/rollout.md.")
     @Descriptor("deploys a plugin on one broker at a time, and rolls all back if errors or latency rise")
     @Arguments({
-        "PLUGIN: the name of a plugin that is live on this node, or the path of a jar or folder, with a / in it",
+        "PLUGIN: the name of a plugin that is live on this node, or the path of a jar, folder or Java file, with a / in it",
         CONTROLLERS,
         RolloutCommands.FOR,
         RolloutCommands.MAX_ERRORS,

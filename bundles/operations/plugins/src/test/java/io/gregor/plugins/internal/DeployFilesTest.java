@@ -23,7 +23,20 @@ class DeployFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README", ".a.jar.swp", "a.jar.removed", "a.jar.part", "a.cfg~", "A.java~", "#A.java#", ".#A.java", "4913", "A.java___jb_tmp___", "A.java.swp"})
+    @ValueSource(
+            strings = {
+                "README",
+                ".a.jar.swp",
+                "a.jar.removed",
+                "a.jar.part",
+                "a.cfg~",
+                "A.java~",
+                "#A.java#",
+                ".#A.java",
+                "4913",
+                "A.java___jb_tmp___",
+                "A.java.swp"
+            })
     void saysNothingOfAFileThatNobodyExpectsToAct(String name) {
         assertThat(DeployFiles.advice(name)).isEmpty();
     }

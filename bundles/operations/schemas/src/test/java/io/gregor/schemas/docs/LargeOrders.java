@@ -2,6 +2,7 @@ package io.gregor.schemas.docs;
 
 import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.records.FiltersRecords;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.api.schemas.BadRecordException;
 import io.gregor.api.schemas.Reading;
@@ -10,11 +11,21 @@ import io.gregor.api.schemas.TypedRecords;
 import io.gregor.api.schemas.UndecidedException;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Reference;
 
-/** The example of docs/extend/typed-records.md. Immutable. */
-record LargeOrders(TypedRecords typed) implements RecordFilter {
+/** Hides large orders from all users but audit. */
+@FiltersRecords(filter_name = "large-orders", topic = "orders", filter_limit_ms = 25_000)
+public class LargeOrders implements RecordFilter {
     private static final Reading LARGE =
             Reading.OF_TOPIC.withConditions(List.of("value.amount > 1000 && {user} != 'audit'"));
+
+    private final TypedRecords typed;
+
+    @Activate
+    public LargeOrders(@Reference TypedRecords typed) {
+        this.typed = typed;
+    }
 
     @Override
     public void filterRead(FetchedRecords records) {

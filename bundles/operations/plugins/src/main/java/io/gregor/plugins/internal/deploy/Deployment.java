@@ -89,6 +89,7 @@ public final class Deployment {
 
     /** Handles the report of a file that was added or overwritten. */
     public void changed(Path file) {
+        kept.reported(file);
         if (kept.has(file)) {
             return;
         }
@@ -281,7 +282,8 @@ public final class Deployment {
     /** Advances all pending switches, drains and removals. Returns the milliseconds until the next poll is due. */
     public long poll() {
         boolean isSoon = false;
-        boolean isLater = false;
+        kept.vanished().forEach(this::gone);
+        boolean isLater = kept.awaitsReport();
         long arrivalsMs = arrivals.poll(isStarted);
         for (PluginVersions all : List.copyOf(byName.values())) {
             isSoon |= selector.poll(all);

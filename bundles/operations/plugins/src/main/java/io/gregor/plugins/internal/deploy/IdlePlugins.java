@@ -21,7 +21,7 @@ import org.osgi.framework.Constants;
 
 /** Tells why a plugin that has started can do nothing. Owned by the deployer thread. */
 public final class IdlePlugins {
-    private static final String PROJECT = "docs/extend/write-a-plugin.md";
+    private static final String PROJECT = "docs/extend/project.md";
 
     private final BundleContext context;
     private final ReadinessCheck components;
@@ -62,10 +62,10 @@ public final class IdlePlugins {
                                 "implement one of docs/extend/services.md, or move a library into the folder of the plugin that uses it"));
     }
 
-    /** A mistake in a build must not take the filters of a working version out of service. */
+    /** A mistake in a build must not take a working version out of service. {@link ClassSwitch} guards named classes. */
     void checkReplacement(PluginBundle next, PluginBundle previous) throws RefusedChangeException {
         Optional<RefusedChangeException> idle = reason(next);
-        if (idle.isPresent() && reason(previous).isEmpty()) {
+        if (idle.isPresent() && reason(previous).isEmpty() && classSwitch.classesOf(previous.code()).isEmpty()) {
             throw idle.get();
         }
     }

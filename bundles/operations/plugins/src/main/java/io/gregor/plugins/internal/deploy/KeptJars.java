@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 
@@ -19,6 +21,9 @@ import org.apache.kafka.common.utils.Utils;
 final class KeptJars {
     private final Path directory;
     private final Map<Path, FileTime> changed;
+
+    /** FileInstall reports no deletion of a file that it has never seen. */
+    private final Set<Path> unreported = new HashSet<>();
 
     KeptJars(Path directory, Map<Path, FileTime> changed) {
         this.changed = changed;
@@ -40,9 +45,26 @@ final class KeptJars {
             }
             Utils.atomicMoveWithFallback(part, file);
             changed.put(file, changed(file));
+            unreported.add(file);
         } finally {
             Utils.delete(part.toFile());
         }
+    }
+
+    /** Notes that FileInstall knows this file. */
+    void reported(Path file) {
+        unreported.remove(file);
+    }
+
+    boolean awaitsReport() {
+        return !unreported.isEmpty();
+    }
+
+    /** Removes and returns the files that were deleted before FileInstall has seen them. */
+    List<Path> vanished() {
+        List<Path> gone = unreported.stream().filter(Files::notExists).toList();
+        gone.forEach(unreported::remove);
+        return gone;
     }
 
     /** Whether {@link #put} wrote this file and it is unchanged since. */

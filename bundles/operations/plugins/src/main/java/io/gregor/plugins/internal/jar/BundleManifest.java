@@ -20,7 +20,7 @@ import org.osgi.framework.Version;
  */
 public record BundleManifest(String symbolicName, Version version, Set<String> exports, boolean isPlain) {
     private static final String HOW_TO_MAKE_ONE =
-            "build it with bnd-maven-plugin, as the archetype io.gregor:plugin-archetype does (docs/extend/write-a-plugin.md)";
+            "build it with bnd-maven-plugin, as the archetype io.gregor:plugin-archetype does (docs/extend/project.md)";
 
     /**
      * Reads the manifest of a jar.

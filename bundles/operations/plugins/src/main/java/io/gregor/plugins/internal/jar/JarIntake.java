@@ -194,7 +194,7 @@ public final class JarIntake {
                     "the folder has no jar",
                     others.stream().anyMatch(DeployFolder::isSource)
                             ? "a folder is never compiled: put one source file directly into deploy/, or build several"
-                                    + " into a jar (docs/extend/write-a-plugin.md)"
+                                    + " into a jar (docs/extend/project.md)"
                             : "put the plugin's jars into it, or delete it");
         }
         for (Path jar : jars) {

@@ -39,7 +39,7 @@ final class SourceFile {
             if (content.length > MAX_BYTES) {
                 throw new RefusedChangeException(
                         "source file too large: sizeBytes=" + Files.size(path) + " limitBytes=" + MAX_BYTES,
-                        "build a jar in a project (docs/extend/write-a-plugin.md)");
+                        "build a jar in a project (docs/extend/project.md)");
             }
             return new SourceFile(path, content);
         }

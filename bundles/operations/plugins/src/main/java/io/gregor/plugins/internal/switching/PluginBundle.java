@@ -339,6 +339,6 @@ public final class PluginBundle {
     /** Name and version, for log lines. */
     @Override
     public String toString() {
-        return name + " " + version;
+        return version.isEmpty() ? name : name + " " + version;
     }
 }

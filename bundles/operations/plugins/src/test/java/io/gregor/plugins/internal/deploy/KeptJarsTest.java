@@ -26,6 +26,20 @@ class KeptJarsTest {
     }
 
     @Test
+    void aJarThatIsDeletedBeforeItsReportIsNoticed(@TempDir Path deploy) throws IOException {
+        KeptJars kept = new KeptJars(deploy, new HashMap<>());
+        Path jar = deploy.resolve("filter.jar");
+        kept.put(Files.writeString(deploy.resolve("tried"), "new"), jar);
+        assertThat(kept.vanished()).isEmpty();
+        assertThat(kept.awaitsReport()).isTrue();
+
+        Files.delete(jar);
+
+        assertThat(kept.vanished()).containsExactly(jar);
+        assertThat(kept.awaitsReport()).isFalse();
+    }
+
+    @Test
     void whatHadTheNameBeforeIsNeverLost(@TempDir Path deploy) throws IOException {
         KeptJars kept = new KeptJars(deploy, new HashMap<>());
         Path jar = Files.writeString(deploy.resolve("filter.jar"), "own");

@@ -68,7 +68,8 @@ class CompiledSourcesTest {
         save(": 2");
         String neverLive = version();
 
-        assertThat(BundleManifest.read(intake.earlierVersion(file).orElseThrow()).version())
+        assertThat(BundleManifest.read(intake.earlierVersion(file).orElseThrow())
+                        .version())
                 .hasToString(good);
         assertThat(BundleManifest.read(sources.contentOf(file, neverLive)).version())
                 .hasToString(neverLive);
@@ -204,7 +205,8 @@ class CompiledSourcesTest {
             headers.putValue(Constants.BUNDLE_VERSION, source.version());
             headers.putValue(Compilation.STAMP, stamp(source));
             new JarOutputStream(Files.newOutputStream(directory.resolve(Compilation.BUNDLE)), manifest).close();
-            Process process = new ProcessBuilder("sh", source.copyInto(directory).toString())
+            Process process = new ProcessBuilder(
+                            "sh", source.copyInto(directory).toString())
                     .redirectOutput(directory.resolve(Compilation.OUTPUT).toFile())
                     .start();
             processes.add(process);
