@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034 # the variables are for the script that sources this
-# Sourced by node and cluster: answers --help, compiles if a source has changed, and sets root, target, class_path and
+# Sourced by node: answers --help, compiles if a source has changed, and sets root, target, class_path and
 # kafka_libs.
 
 case " $* " in

@@ -23,6 +23,9 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The nodes of a target. It keeps no connection between calls. Immutable. */
 public record Cluster(Target target, Shape shape, Options options) {
+    /** The topic into which the load {@code replicas} writes in bulk. */
+    public static final String REPLICATED_TOPIC = "replicated";
+
     private static final int WRITES_AT_ONCE = 50;
     private static final long POLL_MS = 200;
 
@@ -105,7 +108,7 @@ public record Cluster(Target target, Shape shape, Options options) {
     }
 
     /** An assignment in which the nodes lead in turn. */
-    static List<List<Integer>> evenly(int partitions) {
+    public static List<List<Integer>> evenly(int partitions) {
         return IntStream.range(0, partitions)
                 .mapToObj(index -> {
                     List<Integer> replicas = new ArrayList<>(Shape.THREE_NODES.ids);
@@ -116,7 +119,7 @@ public record Cluster(Target target, Shape shape, Options options) {
     }
 
     /** Makes this the only topic, and waits until each of its partitions has replicated a record. */
-    List<Partition> onlyTopic(String name, List<List<Integer>> assignment) throws Exception {
+    public List<Partition> onlyTopic(String name, List<List<Integer>> assignment) throws Exception {
         try (Admin admin = admin()) {
             Set<String> others = new HashSet<>(admin.listTopics().names().get());
             others.remove(name);

@@ -5,24 +5,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** What both programs do around their loads. Shared: any thread. */
+/** What the program does around its loads. Shared: any thread. */
 public final class Command {
     private static volatile boolean isExiting;
 
     private Command() {}
 
     /** Runs the program and returns its exit status: 2 for a mistake in the arguments, 1 for another failure. */
-    public static int run(String script, Callable<Boolean> program) {
+    public static int run(Callable<Boolean> program) {
         try {
             if (!Files.exists(Path.of("/proc/self/schedstat"))) {
                 throw new IllegalStateException("file=/proc/self/schedstat is missing; run the benchmark on Linux");
             }
             return program.call() ? 0 : 1;
         } catch (IllegalArgumentException e) {
-            System.err.println(script + ": " + e.getMessage() + "; see itest/benchmarks/" + script + " --help");
+            System.err.println("node: " + e.getMessage() + "; see itest/benchmarks/node --help");
             return 2;
         } catch (Exception e) {
-            System.err.println(script + ": " + reason(e));
+            System.err.println("node: " + reason(e));
             return 1;
         }
     }

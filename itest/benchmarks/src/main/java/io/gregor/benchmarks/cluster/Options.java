@@ -20,7 +20,7 @@ public final class Options {
     private final Syntax syntax;
     private final Map<String, String> given = new HashMap<>();
 
-    /** What a script takes besides the options that both have. */
+    /** The loads, and the options besides those that say where the nodes are. */
     public record Syntax(List<String> loads, Set<String> texts, Map<String, Range> numbers) {}
 
     public record Range(int standard, int min, int max) {

@@ -30,28 +30,33 @@ public final class NodeBenchmark {
                     "start",
                     "partitions",
                     "replicas",
+                    "failover",
+                    "idle",
                     "mix",
                     "filters",
                     "guardrails",
                     "contracts",
                     "masks"),
             Set.of("--baseline", "--cases"),
-            Map.of(
-                    "--runs", new Options.Range(3, 1, 1_000),
-                    "--window-ms", new Options.Range(1_000, 10, 600_000),
-                    "--window-mb", new Options.Range(256, 8, 4_000),
-                    "--warmup-percent", new Options.Range(100, 0, 10_000),
-                    "--rate", new Options.Range(0, 1, 1_000_000),
-                    "--mix-rate", new Options.Range(2_000, 20, 1_000_000),
-                    "--groups", new Options.Range(1_000, 10, 10_000),
-                    "--idle-connections", new Options.Range(10_000, 10, 25_000),
-                    "--partitions", new Options.Range(5_000, 10, 9_000),
-                    "--port", new Options.Range(14_100, 1_024, 65_000)));
+            Map.ofEntries(
+                    Map.entry("--idle-partitions", new Options.Range(1_000, 1, 10_000)),
+                    Map.entry("--settle-seconds", new Options.Range(40, 0, 3_600)),
+                    Map.entry("--idle-seconds", new Options.Range(60, 1, 3_600)),
+                    Map.entry("--runs", new Options.Range(3, 1, 1_000)),
+                    Map.entry("--window-ms", new Options.Range(1_000, 10, 600_000)),
+                    Map.entry("--window-mb", new Options.Range(256, 8, 4_000)),
+                    Map.entry("--warmup-percent", new Options.Range(100, 0, 10_000)),
+                    Map.entry("--rate", new Options.Range(0, 1, 1_000_000)),
+                    Map.entry("--mix-rate", new Options.Range(2_000, 20, 1_000_000)),
+                    Map.entry("--groups", new Options.Range(1_000, 10, 10_000)),
+                    Map.entry("--idle-connections", new Options.Range(10_000, 10, 25_000)),
+                    Map.entry("--partitions", new Options.Range(5_000, 10, 9_000)),
+                    Map.entry("--port", new Options.Range(14_100, 1_024, 65_000))));
 
     private NodeBenchmark() {}
 
     public static void main(String[] arguments) {
-        System.exit(Command.run("node", () -> run(new Options(SYNTAX, arguments))));
+        System.exit(Command.run(() -> run(new Options(SYNTAX, arguments))));
     }
 
     /** Returns whether all cases have succeeded. */
@@ -122,6 +127,8 @@ public final class NodeBenchmark {
             case "small" -> new SmallLoad(options, warmUp);
             case "latency" -> new LatencyLoad(options, warmUp);
             case "trickle" -> new TrickleLoad(options, warmUp);
+            case "failover" -> new FailoverLoad();
+            case "idle" -> new IdleLoad(options);
             case "mix" -> new MixLoad(options);
             case "produce" -> new BulkProduceLoad(options, warmUp);
             case "fetch" -> new BulkFetchLoad(options, warmUp);

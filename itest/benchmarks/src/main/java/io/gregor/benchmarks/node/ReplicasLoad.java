@@ -19,7 +19,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Produces to three replicas with {@code acks=all} while a consumer reads every record. Owned by the main thread. */
 final class ReplicasLoad implements Load {
-    private static final String TOPIC = "replicated";
+    private static final String TOPIC = Cluster.REPLICATED_TOPIC;
     private static final int CONNECTIONS = 16;
     private static final int BULK_RECORDS = 128;
     private static final MemoryRecords BULK_BATCH = Request.batch(BULK_RECORDS, 1_000);

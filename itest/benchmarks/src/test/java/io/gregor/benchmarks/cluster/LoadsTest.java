@@ -30,8 +30,8 @@ class LoadsTest {
                 [2026-01-02 03:04:56,009] WARN [gregor-fencing] broker=4 is fenced early: epoch=7
                 """;
 
-        assertThat(FailoverLoad.lastFencing(log, 1)).contains(LocalDateTime.parse("2026-01-02T03:04:35.007"));
-        assertThat(FailoverLoad.lastFencing(log, 3)).isEmpty();
-        assertThat(FailoverLoad.lastFencing(log, 4)).contains(LocalDateTime.parse("2026-01-02T03:04:56.009"));
+        assertThat(Failover.lastFencing(log, 1)).contains(LocalDateTime.parse("2026-01-02T03:04:35.007"));
+        assertThat(Failover.lastFencing(log, 3)).isEmpty();
+        assertThat(Failover.lastFencing(log, 4)).contains(LocalDateTime.parse("2026-01-02T03:04:56.009"));
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -16,8 +18,15 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
 
 class ResponseCheckTest {
-    private static final Node NODE =
-            new Node(Target.GREGOR, Shape.WARM_NODE, 1, new Options(ClusterBenchmark.SYNTAX, "--dir", "any"));
+    private static final Node NODE = new Node(
+            Target.GREGOR,
+            Shape.WARM_NODE,
+            1,
+            new Options(
+                    new Options.Syntax(
+                            List.of("small"), Set.of(), Map.of("--port", new Options.Range(14_000, 1_024, 65_000))),
+                    "--dir",
+                    "any"));
     private static final Cluster.Partition PARTITION = new Cluster.Partition(new Uuid(1, 2), 0, NODE);
 
     private Request request = Request.produce(PARTITION, 1, Request.SMALL_BATCH);

@@ -43,11 +43,6 @@ class NodeOptionsTest {
     }
 
     @Test
-    void optionOfTheOtherScriptIsUnknown() {
-        assertThatThrownBy(() -> node("--kills", "1")).hasMessage("unknown option=--kills");
-    }
-
-    @Test
     void onlyZeroPercentLeavesAWarmUpOut() {
         assertThat(WarmUp.scaled(node(), 4)).isEqualTo(4);
         assertThat(WarmUp.scaled(node("--warmup-percent", "1"), 4)).isEqualTo(1);

@@ -18,27 +18,19 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Kills a partition's leader and writes to its successor until a write is acknowledged. The leader is the active controller in every second round. Most of Kafka's time is the session timeout, so the clusters wait at the same time. Immutable.
+ * The death of a partition's leader, as a producer sees it. Immutable.
+ *
+ * @param totalMs from the kill until the successor has acknowledged a write
+ * @param afterFencingMs the part of that time after the controller has fenced the broker
  */
-record FailoverLoad(Options options, Report report) {
-    private static final String LOAD = "kill -9 of a leader";
+public record Failover(long totalMs, long afterFencingMs) {
     private static final long POLL_MS = 5;
     private static final Duration HALF_HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
     private static final DateTimeFormatter LOG_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS", Locale.ROOT);
 
-    void run(List<Cluster> clusters) throws Exception {
-        int kills = options.number("--kills");
-        for (int kill = 1; kill <= kills; kill++) {
-            Steps.progress(LOAD + ", round " + kill + "/" + kills);
-            for (boolean isController : List.of(false, true)) {
-                Steps.atOnce(clusters, cluster -> measure(cluster, isController));
-                Steps.atOnce(clusters, FailoverLoad::restart);
-            }
-        }
-    }
-
-    private void measure(Cluster cluster, boolean isController) throws Exception {
+    /** Kills a leader, which may be the active controller, and writes to its successor until a write is acknowledged. */
+    public static Failover measure(Cluster cluster, boolean isController) throws Exception {
         Node controller = cluster.activeController();
         List<Node> others = cluster.nodes().stream()
                 .filter(node -> !node.equals(controller))
@@ -49,7 +41,7 @@ record FailoverLoad(Options options, Report report) {
         Uuid topicId = cluster.onlyTopic("failover-" + System.currentTimeMillis(), List.of(replicas))
                 .get(0)
                 .topicId();
-        awaitBulkDeletion(leader);
+        awaitDeletions(leader);
         try (Connections producer =
                 Connections.producing(List.of(new Cluster.Partition(topicId, 0, successor)), 1, Request.SMALL_BATCH)) {
             awaitHeartbeat(leader);
@@ -62,18 +54,16 @@ record FailoverLoad(Options options, Report report) {
             long fencedMs = Duration.between(
                             fencing(isController ? cluster.activeController() : controller, leader, killed), written)
                     .toMillis();
-            String load = LOAD + (isController ? " that is the active controller" : "");
-            report.add(load, "until the first acknowledged write, ms", cluster.target(), (double) totalMs);
-            report.add(load, "of that, after the controller has fenced it, ms", cluster.target(), (double) fencedMs);
-            Steps.progress(cluster.target() + ", " + load + ": " + totalMs + " ms");
+            return new Failover(totalMs, fencedMs);
         }
     }
 
-    /** A node that was kept from an earlier run could not recover these logs: see {@link WrittenPages}. */
-    private static void awaitBulkDeletion(Node node) {
-        Steps.await("the deletion of the bulk topic: node=" + node.home(), 500, () -> node.partitionDirectories(
-                        ProduceLoad.Size.BULK.topic)
-                .isEmpty());
+    /** A node could not recover the logs of an earlier load: see {@link WrittenPages}. */
+    private static void awaitDeletions(Node node) {
+        Steps.await(
+                "the deletion of topic=" + Cluster.REPLICATED_TOPIC + ": node=" + node.home(),
+                500,
+                () -> node.partitionDirectories(Cluster.REPLICATED_TOPIC).isEmpty());
     }
 
     /** In both brokers, the thread of {@code BrokerLifecycleManager} runs only for a heartbeat and its response. */
@@ -112,7 +102,8 @@ record FailoverLoad(Options options, Report report) {
                 .max(Comparator.naturalOrder());
     }
 
-    private static void restart(Cluster cluster) throws IOException {
+    /** Starts the killed node again. */
+    public static void restart(Cluster cluster) throws IOException {
         for (Node node : cluster.nodes()) {
             if (!node.process().isAlive()) {
                 node.start();
