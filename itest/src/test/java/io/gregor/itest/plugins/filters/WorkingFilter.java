@@ -17,6 +17,7 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 
 /** Filters that work correctly. Immutable. */
+@SuppressWarnings("deprecation")
 public enum WorkingFilter implements RequestFilter {
     /** Replaces the values of produced records with asterisks. */
     MASK {

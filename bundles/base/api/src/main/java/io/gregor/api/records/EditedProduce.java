@@ -9,7 +9,12 @@ import org.apache.kafka.common.message.ProduceRequestData.TopicProduceDataCollec
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.requests.ProduceRequest;
 
-/** Replaces the records of a Produce request, partition by partition. Immutable. */
+/**
+ * Replaces the records of a Produce request, partition by partition. Immutable.
+ *
+ * @deprecated implement {@link RecordFilter}, which runs after authorization and fails one partition at a time
+ */
+@Deprecated
 public final class EditedProduce {
     private EditedProduce() {}
 

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Edits the records in the batches of a Produce request or a Fetch response. The number of records never changes. A
  * batch without a changed record is kept byte for byte. Immutable.
+ *
+ * @deprecated implement {@link RecordFilter}, for which the node decodes and rewrites the batches
  */
+@Deprecated
 public final class EditedRecords {
     /** The default limit on the decompressed size of one batch: 64 MiB. */
     public static final int DEFAULT_LIMIT_BYTES = 64 * 1024 * 1024;

@@ -1,6 +1,6 @@
 /**
  * Record filters: implement {@link io.gregor.api.records.RecordFilter} to check, change or hide the records of a topic.
- * The classes named {@code Edited…} let a request filter change records, and need no running node.
+ * The classes named {@code Edited…}, with which a request filter changes records, are deprecated.
  */
 @Export
 @Version("1.2.0")

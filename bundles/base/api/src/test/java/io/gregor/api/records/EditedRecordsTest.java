@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@SuppressWarnings("deprecation")
 class EditedRecordsTest {
     private static final Header[] HEADERS = {new RecordHeader("trace", "7".getBytes(UTF_8))};
     private static final RecordEdit NOTHING = record -> null;

@@ -1,4 +1,4 @@
-/** An example filter that masks fields of JSON values in Produce requests. Only the masked values are stored. */
+/** An example record filter that masks fields of JSON values on write. Only the masked values are stored. */
 @NullMarked
 package io.gregor.example.masking;
 

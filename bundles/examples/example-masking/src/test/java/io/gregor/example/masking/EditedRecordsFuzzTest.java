@@ -27,6 +27,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
 /** Lives here because the tests of {@code api} cannot use the fuzzer, whose module depends on it. */
+@SuppressWarnings("deprecation")
 class EditedRecordsFuzzTest {
     private static final int LIMIT_BYTES = 65_536;
     private static final int LENGTH_AT = 8;

@@ -1,42 +1,20 @@
 package io.gregor.example.masking;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.gregor.api.RequestFilter;
-import io.gregor.testing.FakeFilteredRequest;
+import io.gregor.api.records.RecordFilter;
 import io.gregor.testing.FakeNodeSettings;
-import io.gregor.testing.RequestFilterContract;
+import io.gregor.testing.FakeWrittenRecords;
+import io.gregor.testing.RecordFilterContract;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
-import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.requests.ProduceRequest;
 
-class MaskingFilterContractTest extends RequestFilterContract {
-    private static final short NAMES = 12;
-
+class MaskingFilterContractTest extends RecordFilterContract {
     @Override
-    protected RequestFilter filter() {
-        return new MaskingFilter(
-                new FakeNodeSettings(Map.of(MaskingRules.FIELDS, "email")), topicId -> Optional.empty());
+    protected RecordFilter filter() {
+        return new MaskingFilter(new FakeNodeSettings(Map.of(MaskingRules.FIELDS, "email")));
     }
 
     @Override
-    protected List<FakeFilteredRequest> requests() {
-        return List.of(produce("{\"email\":\"a@b.c\"}"), produce("text"));
-    }
-
-    private static FakeFilteredRequest produce(String value) {
-        PartitionProduceData partition = new PartitionProduceData()
-                .setRecords(
-                        MemoryRecords.withRecords(Compression.gzip().build(), new SimpleRecord(value.getBytes(UTF_8))));
-        ProduceRequestData data = new ProduceRequestData().setAcks((short) 1);
-        data.topicData().add(new TopicProduceData().setName("orders").setPartitionData(List.of(partition)));
-        return new FakeFilteredRequest(new ProduceRequest(data, NAMES));
+    protected List<FakeWrittenRecords> writes() {
+        return List.of(FakeWrittenRecords.of("orders", "{\"email\":\"a@b.c\"}", "text"));
     }
 }
