@@ -8,6 +8,7 @@ import io.gregor.itest.Quick;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.load.Load;
 import io.gregor.itest.load.RealClients;
+import io.gregor.itest.plugins.wrapper.WrapperJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,8 @@ class HandlersAreSwappedUnderLoadIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String STOCK = "io.gregor.handlers-data";
     private static final String OWN = "io.gregor.itest.data";
+    private static final String OUTER = "io.gregor.itest.outer";
+    private static final String INNER = "io.gregor.itest.inner";
 
     private GregorProcess node;
     private Path deploy;
@@ -101,6 +104,50 @@ class HandlersAreSwappedUnderLoadIT {
             clients.finish();
         }
         await().atMost(LIMIT).until(() -> bundles(STOCK).size() == 1);
+    }
+
+    @Test
+    void wrappersAndTheHandlersBelowThem() throws Exception {
+        RebuiltBundle update = RebuiltBundle.of("handlers-data", STOCK, 0);
+        try (Load load = Load.start(node.port(), BUSY, 0);
+                RealClients clients = RealClients.start(node)) {
+            for (int i = 1; i <= 2; i++) {
+                String version = "9.0." + i;
+                load.during("wrappers to " + version, () -> {
+                    WrapperJar.of(OUTER, version, 200, "0", "1").writeTo(deploy.resolve("outer.jar"));
+                    WrapperJar.of(INNER, version, 100, "0", "1").writeTo(deploy.resolve("inner.jar"));
+                    awaitServed(OUTER, version);
+                    awaitOnly(INNER, version);
+                });
+            }
+            load.during("stock bundle below them", () -> {
+                update.drop(deploy, "handlers-data.jar", "9.0.1");
+                awaitLive(STOCK, "9.0.1");
+            });
+            load.during("trial of the inner wrapper", () -> {
+                Path jar = WrapperJar.of(INNER, "9.0.3", 100, "0", "1")
+                        .writeTo(node.home().resolve("tried.jar"));
+                assertThat(shell("plugin:try " + jar + " --share 50% --max-errors 100% --max-latency 1000x"))
+                        .contains("on trial");
+                await().atMost(LIMIT).untilAsserted(() -> assertThat(shell("plugin:show " + INNER))
+                        .containsPattern(" requests=[1-9]"));
+                assertThat(shell("plugin:keep " + INNER)).contains("kept");
+                awaitOnly(INNER, "9.0.3");
+            });
+            load.during("outer wrapper taken away", () -> {
+                Files.delete(deploy.resolve("outer.jar"));
+                awaitServed(INNER, "9.0.3");
+            });
+            load.finish();
+            clients.finish();
+        }
+        await().atMost(LIMIT).until(() -> bundles(OUTER).isEmpty());
+    }
+
+    private void awaitLive(String name, String version) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                        shell("plugin:list").lines())
+                .anyMatch(line -> line.startsWith(name + " ") && line.contains(version) && line.contains(" live ")));
     }
 
     /** Waits until a bundle of this name and version serves both Produce and Fetch. */

@@ -2,11 +2,15 @@ package io.gregor.itest.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.data.DataClients;
+import io.gregor.itest.plugins.wrapper.WrapperJar;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +108,21 @@ class MaskingPluginIT {
         clients.create("open", 1, Map.of());
 
         assertThat(stored("open")).isEqualTo(OPEN);
+    }
+
+    @Test
+    void masksWhatAWrapperOfProducePassesOn() throws Exception {
+        clients.create("wrapped", 1, Map.of());
+        Path jar = WrapperJar.of("wrapper", "1.0.0", 100, "0", "1")
+                .writeTo(node.home().resolve("deploy/wrapper.jar"));
+        try {
+            await().atMost(DataClients.LIMIT)
+                    .until(() -> node.shell("handler:list api=Produce").output().contains("wrapper 1.0.0"));
+
+            assertThat(stored("wrapped")).isEqualTo(MASKED);
+        } finally {
+            Files.delete(jar);
+        }
     }
 
     @Test

@@ -1,8 +1,14 @@
 package io.gregor.itest.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.gregor.itest.plugins.wrapper.Wrapper;
+import io.gregor.itest.plugins.wrapper.WrapperJar;
+import io.gregor.testkit.Folders;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -199,6 +205,37 @@ class AclsIT {
         assertThat(lines("kafka-authorizer.log"))
                 .anyMatch(line -> line.contains("Principal = User:bob is Denied operation = DELETE")
                         && line.contains("Topic:LITERAL:audited"));
+    }
+
+    @Test
+    void wrapperOfDeleteTopicsKeepsTheChecksOfTheCaller() throws Exception {
+        topic("wrapped");
+        Path jar = WrapperJar.of("wrapper", "1.0.0", 100, "20")
+                .writeTo(Folders.deploy(home).resolve("wrapper.jar"));
+        awaitDeleteTopicsHandlers(" wrapper 1.0.0 +1 +DeleteTopicsHandler ");
+        try {
+            assertThat(fault(bob.deleteTopics(Set.of("wrapped")).all()))
+                    .isInstanceOf(TopicAuthorizationException.class)
+                    .hasMessage(Wrapper.SIGNATURE);
+            assertThat(admin.listTopics().names().get()).contains("wrapped");
+
+            create(acl(ResourceType.TOPIC, "wrapped", PatternType.LITERAL, "bob", AclOperation.DELETE));
+            assertThat(fault(bob.deleteTopics(Set.of("wrapped")).all())).isNull();
+
+            assertThat(admin.listTopics().names().get()).doesNotContain("wrapped");
+            assertThat(audited("\"DELETE_TOPICS\"", "\"topic:wrapped\""))
+                    .hasSize(2)
+                    .allMatch(line -> line.contains("\"principal\":\"User:bob\""));
+        } finally {
+            Files.delete(jar);
+            awaitDeleteTopicsHandlers(" io.gregor.handlers-admin ");
+        }
+    }
+
+    private static void awaitDeleteTopicsHandlers(String pattern) {
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
+                        node.process().shell("handler:list api=DeleteTopics").output())
+                .containsPattern(pattern));
     }
 
     private static Map<String, Object> as(String user) {

@@ -44,6 +44,10 @@ abstract class FakeExchange<B> {
         return bytes.asReadOnlyBuffer();
     }
 
+    final boolean hasOwnBody() {
+        return body != null;
+    }
+
     /** The body of one of Kafka's own APIs. */
     final B ownBody() {
         if (body == null) {

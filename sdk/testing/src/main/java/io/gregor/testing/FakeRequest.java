@@ -1,10 +1,13 @@
 package io.gregor.testing;
 
 import io.gregor.api.Request;
+import io.gregor.api.RequestHandler;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
@@ -14,6 +17,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -23,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request for unit tests of handlers. It records how the handler completes it. {@link #later} runs its callback at
- * once, and throttling is not supported. Owned by the test's thread; any thread may respond.
+ * once, and throttling is not supported. If the handler passes it on, the handler of {@link #next} gets it on the same
+ * thread. Owned by the test's thread; any thread may respond.
  */
 public final class FakeRequest extends FakeExchange<AbstractRequest> implements Request {
     /** The entry in {@link #answers()} for {@link #respondNothing}. */
@@ -40,6 +45,10 @@ public final class FakeRequest extends FakeExchange<AbstractRequest> implements 
     private final List<Object> answers = new CopyOnWriteArrayList<>();
     private @Nullable RuntimeException fault;
     private @Nullable Runnable onForceComplete;
+    private RequestHandler next = request -> request.respondError(
+            new UnsupportedVersionException("the request was passed on, but FakeRequest.next has set no handler"));
+    private volatile @Nullable FakeRequest passed;
+    private volatile Runnable onAnswer = () -> {};
 
     private FakeRequest(RequestContext context, @Nullable AbstractRequest body, @Nullable ByteBuffer bytes) {
         super(context, body, bytes);
@@ -113,9 +122,29 @@ public final class FakeRequest extends FakeExchange<AbstractRequest> implements 
     }
 
     /**
-     * Runs the callback that the handler passed to {@link #onForceComplete(Runnable)}. Fails the test if there is none.
+     * Sets the handler that gets this request if it is passed on. Without one, the response has UNSUPPORTED_VERSION, as
+     * in a node. Returns this request.
+     */
+    public FakeRequest next(RequestHandler handler) {
+        next = handler;
+        return this;
+    }
+
+    /** The request that the next handler got, with the body that was passed on; null if it was not passed on. */
+    public @Nullable FakeRequest passed() {
+        return passed;
+    }
+
+    /**
+     * Runs the callback that the handler passed to {@link #onForceComplete(Runnable)}, or that of the next handler while
+     * that has the request. Fails the test if there is none.
      */
     public void forceComplete() {
+        FakeRequest below = passed;
+        if (below != null && below.answers.isEmpty()) {
+            below.forceComplete();
+            return;
+        }
         if (onForceComplete == null) {
             throw new AssertionError("the handler has not called onForceComplete");
         }
@@ -166,7 +195,74 @@ public final class FakeRequest extends FakeExchange<AbstractRequest> implements 
     }
 
     private void keep(Object answer) {
+        FakeRequest below = passed;
+        if (below != null && below.answers.isEmpty()) {
+            throw new IllegalStateException("the request is passed on, so wait for its response");
+        }
         answers.add(answer);
+        onAnswer.run();
+    }
+
+    @Override
+    public void passOn() {
+        FakeRequest below = hasOwnBody()
+                ? new FakeRequest(context(), ownBody(), null)
+                : new FakeRequest(context(), null, bodyBytes());
+        pass(below, () -> keep(below.answer()));
+    }
+
+    @Override
+    public <T extends AbstractResponse> void passOn(AbstractRequest body, Class<T> type, Consumer<? super T> then) {
+        if (body.apiKey() != ownBody().apiKey() || body.version() != ownBody().version()) {
+            throw new IllegalArgumentException("body of apiKey=" + body.apiKey().id + " apiVersion=" + body.version()
+                    + " is not for this request");
+        }
+        FakeRequest below = new FakeRequest(context(), body, null);
+        boolean hasErrorResponse = !(body instanceof ProduceRequest produce && produce.acks() == 0);
+        pass(below, () -> {
+            Object answer = below.answer();
+            if (answer instanceof String || (answer instanceof Throwable && !hasErrorResponse)) {
+                keep(answer);
+            } else {
+                then.accept(below.answer(type));
+            }
+        });
+    }
+
+    @Override
+    public void passOnBytes(ByteBuffer body, Consumer<ByteBuffer> then) {
+        if (hasOwnBody()) {
+            throw new IllegalStateException("apiKey=" + apiKey() + " is a Kafka API: use passOn, not bytes");
+        }
+        FakeRequest below = new FakeRequest(context(), null, body.slice());
+        pass(below, () -> {
+            Object answer = below.answer();
+            if (answer instanceof ApiMessage message) {
+                answer = MessageUtil.toByteBufferAccessor(message, apiVersion()).buffer();
+            }
+            if (answer instanceof ByteBuffer bytes) {
+                then.accept(bytes.asReadOnlyBuffer());
+            } else {
+                keep(answer);
+            }
+        });
+    }
+
+    /** As in a node, an exception of the next handler is its response. One of the callback reaches the test. */
+    private void pass(FakeRequest below, Runnable handBack) {
+        if (passed != null || !answers.isEmpty()) {
+            throw new IllegalStateException("the request has a response, or was passed on before");
+        }
+        below.onAnswer = handBack;
+        passed = below;
+        try {
+            next.handle(below);
+        } catch (RuntimeException thrown) {
+            if (!below.answers.isEmpty()) {
+                throw thrown;
+            }
+            below.respondError(thrown);
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,7 +33,10 @@ public abstract class RequestHandlerContract {
     /** Returns the handler, set up as Declarative Services would. It may be the same instance on each call. */
     protected abstract RequestHandler handler();
 
-    /** Returns at least one request that the handler serves. Each call must create new instances. */
+    /**
+     * Returns at least one request that the handler serves. Each call must create new instances. For a handler
+     * that passes requests on, give each its {@link FakeRequest#next}.
+     */
     protected abstract List<FakeRequest> requests();
 
     @Test
@@ -61,6 +66,27 @@ public abstract class RequestHandlerContract {
         } finally {
             threads.shutdown();
         }
+
+        assertCompletedOnce(all);
+    }
+
+    /** A handler that passes requests on must cope with a next handler that refuses, is late, or sends no response. */
+    @Test
+    void completesEachRequestWhateverTheNextHandlerDoes() {
+        RequestHandler handler = handler();
+        RequestHandler refusing = request -> {
+            throw new ClusterAuthorizationException("the next handler refuses");
+        };
+        RequestHandler late = request -> {
+            var unused = CompletableFuture.runAsync(
+                    () -> request.respondError(new ClusterAuthorizationException("the next handler refuses later")));
+        };
+        List<FakeRequest> all = new ArrayList<>();
+        for (RequestHandler next : List.of(refusing, late, Request::respondNothing, Request::closeConnection)) {
+            requests().forEach(request -> all.add(request.next(next)));
+        }
+
+        all.forEach(handler::handle);
 
         assertCompletedOnce(all);
     }

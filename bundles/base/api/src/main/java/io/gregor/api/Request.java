@@ -2,6 +2,7 @@ package io.gregor.api;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -14,7 +15,8 @@ import org.osgi.annotation.versioning.ProviderType;
  * A client's request, as a {@link RequestHandler} receives it.
  *
  * <p>The handler completes the request exactly once, on any thread, by calling one of the {@code respond} methods or
- * {@link #closeConnection()}. The node handles no further request of the same connection until then.
+ * {@link #closeConnection()}. The node handles no further request of the same connection until then. A handler may
+ * also {@linkplain #passOn() pass the request on} to the handler that it outranks.
  */
 @ProviderType
 public interface Request {
@@ -159,6 +161,66 @@ public interface Request {
     }
 
     /**
+     * Passes the request to the next handler, which completes it. That is the one which would serve the API without this
+     * handler and those above it, and never another version of this handler. It works for the same client, so its ACL
+     * checks, quotas and record filters apply. It sees the changes that you have made to the parsed body.
+     *
+     * <p>Any thread may call this method, once for a request. It does not block: the next handler runs on a request
+     * handler thread. If there is none, or it does not serve the request's version, the response has
+     * UNSUPPORTED_VERSION. It exists since version 1.3 of this package.
+     *
+     * @throws IllegalStateException if the request is complete, or has already been passed on
+     */
+    default void passOn() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot pass a request on");
+    }
+
+    /**
+     * Like {@link #passOn()}, but the next handler's response comes back to {@code then}, which must complete the
+     * request, at once or later. Until {@code then} is called, the request belongs to the next handler: do not use its
+     * body, and do not complete it.
+     *
+     * <p>{@code then} runs as with {@link #later}. If the next handler throws, it gets the API's error response. It is
+     * not called if the next handler sends no response (acks=0) or closes the connection, because that completes the
+     * request. By the time of the call, the records of a Produce request are released. The records of a Fetch response
+     * may be regions of a file, which stay valid until the client's response is written.
+     *
+     * @param type the response class of the API
+     * @param then gets the response, which it may change, and completes the request
+     * @param <T> the response class of the API
+     * @throws IllegalStateException as for {@link #passOn()}, and for a new API key, which has {@link #passOnBytes}
+     */
+    default <T extends AbstractResponse> void passOn(Class<T> type, Consumer<? super T> then) {
+        passOn(body(AbstractRequest.class), type, then);
+    }
+
+    /**
+     * Like {@link #passOn(Class, Consumer)}, with another body. Request filters do not see that body.
+     *
+     * @param body a request of the same API and version
+     * @param type the response class of the API
+     * @param then gets the response, which it may change, and completes the request
+     * @param <T> the response class of the API
+     * @throws IllegalArgumentException if the body has another API or version
+     * @throws IllegalStateException as for {@link #passOn()}
+     */
+    default <T extends AbstractResponse> void passOn(AbstractRequest body, Class<T> type, Consumer<? super T> then) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot pass a request on");
+    }
+
+    /**
+     * Like {@link #passOn(Class, Consumer)}, for a new API key. Both handlers must have the same {@link
+     * ServesApi#api_errors}. An error of the next handler completes the request, and {@code then} is not called.
+     *
+     * @param body {@link #bodyBytes} or other bytes, from position to limit; do not modify them afterwards
+     * @param then gets the body of the response, read-only and without the error fields, and completes the request
+     * @throws IllegalStateException as for {@link #passOn()}, and for one of Kafka's own APIs
+     */
+    default void passOnBytes(ByteBuffer body, Consumer<ByteBuffer> then) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot pass a request on");
+    }
+
+    /**
      * Reports the cost of validating and converting the request's records, for metrics and the request log. Call it at
      * most once, before completing the request.
      *
@@ -193,6 +255,7 @@ public interface Request {
      * <p>The callback runs at most once, on a request handler thread as with {@link #later}, and only while the request
      * is incomplete. It can race with a thread that completes the request normally, so the handler must ensure that
      * only one of them responds. If the node has already asked for completion, the callback is scheduled at once.
+     * While the request is {@linkplain #passOn() passed on}, the node asks the next handler, and this callback waits.
      *
      * <p>Any thread may call this method, at most once per request. It exists since version 1.1 of this package.
      *

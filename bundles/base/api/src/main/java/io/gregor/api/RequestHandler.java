@@ -7,6 +7,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * {@link ServesApi}. If several handlers serve a key, the one with the highest {@code service.ranking} receives the
  * requests. When it is unregistered, the next one takes over.
  *
+ * <p>The ACL checks of Kafka's APIs are in their handlers, and so are the calls of record filters. A handler that
+ * outranks one of them keeps both only if it {@linkplain Request#passOn() passes the request on}.
+ *
  * <p>A handler can be replaced at any time, so it keeps no state that outlives a call: sessions, delayed operations and
  * group state belong in other services. A replaced handler still finishes its in-flight requests.
  */

@@ -28,10 +28,11 @@ public final class HandlerCommands implements CommandSet {
             example = "handler:list api~Topics",
             details =
                     """
-                    `behind` is the number of other handlers that could take the API over. `requests` counts the
-                    requests completed since the node started, and `waiting` those that are waiting for a handler.""")
+                    `behind` is the number of other handlers that could take the API over. `next` names them in the order
+                    in which the handler can pass a request on. `requests` counts the requests completed since the node
+                    started, and `waiting` those that are waiting for a handler.""")
     @Descriptor("lists Kafka's APIs with the handler, bundle and filters that serve each")
-    @JsonNames("role key api versions handler bundle behind trial filters requests waiting")
+    @JsonNames("role key api versions handler bundle behind next trial filters requests waiting")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
@@ -41,6 +42,7 @@ public final class HandlerCommands implements CommandSet {
                 "HANDLER",
                 "BUNDLE",
                 "BEHIND",
+                "NEXT",
                 "TRIAL",
                 "FILTERS",
                 "REQUESTS",
@@ -54,10 +56,9 @@ public final class HandlerCommands implements CommandSet {
                         row.handler().isEmpty() ? null : shortName(row.handler()),
                         Cell.orNone(row.bundle()),
                         row.others(),
+                        shortNames(row.next()),
                         trial(row.trial()),
-                        Cell.list(row.filters().stream()
-                                .map(HandlerCommands::shortName)
-                                .toList()),
+                        shortNames(row.filters()),
                         row.requests(),
                         row.waiting())));
         return table.matching(filters);
@@ -65,6 +66,10 @@ public final class HandlerCommands implements CommandSet {
 
     private static @Nullable String trial(@Nullable TrialRow trial) {
         return trial == null ? null : trial.sharePercent() + "% " + shortName(trial.handler()) + " " + trial.bundle();
+    }
+
+    private static Cell shortNames(List<String> components) {
+        return Cell.list(components.stream().map(HandlerCommands::shortName).toList());
     }
 
     private static String shortName(String component) {

@@ -19,6 +19,7 @@ public interface DispatchView {
      * @param handler the component that serves it; empty while its requests wait for one
      * @param bundle name and version of the bundle it comes from
      * @param others the number of further handlers with lower precedence
+     * @param next the components that it outranks, in the order in which a request is passed on
      * @param trial the handler that serves a share of the connections instead; null without a trial
      * @param filters the names of its filters, starting next to the client
      * @param requests the number of requests completed since the node started
@@ -32,6 +33,7 @@ public interface DispatchView {
             String handler,
             String bundle,
             int others,
+            List<String> next,
             @Nullable TrialRow trial,
             List<String> filters,
             long requests,

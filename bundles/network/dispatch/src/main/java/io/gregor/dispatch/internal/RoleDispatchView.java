@@ -100,6 +100,7 @@ public final class RoleDispatchView implements DispatchView {
                 handler == null ? "" : handler.name(),
                 handler == null ? "" : handler.bundle().title(),
                 api.others(),
+                api.chain().stream().skip(1).map(BoundHandler::name).toList(),
                 trial == null
                         ? null
                         : new TrialRow(

@@ -14,6 +14,7 @@ import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.Dispatcher;
 import io.gregor.dispatch.internal.request.EnvelopeSource;
 import io.gregor.dispatch.internal.request.ParsedFrame;
+import io.gregor.dispatch.internal.request.PassedRequest;
 import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.request.RequestTrace;
 import io.gregor.dispatch.internal.request.ResponseFilters;
@@ -142,7 +143,8 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
 
     /**
      * Calls the current handler of the request's API key, or parks the request if the key has none. Never throws. The
-     * loop ends, because a handler that is removed between look-up and entry is absent from the next table.
+     * loop ends, because a handler that is removed between look-up and entry is absent from the next table. Only a
+     * dispatch that has stopped keeps its last table.
      *
      * <p>The thread enters the handler's gate before it checks that the table is unchanged. A thread that publishes a
      * new table and then counts the requests in flight therefore sees every request that uses the old table.
@@ -158,12 +160,45 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
                 return;
             }
             BoundHandler bound = api.handlerFor(request);
-            if (bound == null
-                    ? park(request, api)
-                    : bound.gate().enter() && serveIn(bound, request, table, handlerStartNs)) {
+            if (request instanceof PassedRequest passed && isRefused(passed, api, bound)) {
+                return;
+            }
+            if (bound == null) {
+                if (park(request, api)) {
+                    return;
+                }
+            } else if (bound.gate().enter()) {
+                if (serveIn(bound, request, table, handlerStartNs)) {
+                    return;
+                }
+            } else if (registry.table() == table) {
+                LOGGER.info("dispatch has stopped while a request waited; its connection is closed: {}", request);
+                request.closeConnection();
                 return;
             }
         }
+    }
+
+    /** Fails a request that the next handler cannot serve. Skipping that handler could skip its checks. */
+    private static boolean isRefused(PassedRequest request, ServedApi api, @Nullable BoundHandler next) {
+        if (next == null) {
+            if (api.waiting() != null) {
+                return false;
+            }
+            request.fail(new UnsupportedVersionException(
+                    "the request was passed on, but no further handler serves apiKey=" + api.key()));
+        } else if (api.kafkaApi() != null) {
+            return false;
+        } else if (!next.servesVersion(request.apiVersion())) {
+            request.fail(new UnsupportedVersionException(
+                    "the next handler does not serve apiVersion=" + request.apiVersion() + " of apiKey=" + api.key()));
+        } else if (next.hasErrorFields() != request.wrapper().response().hasErrorFields()) {
+            request.fail(new IllegalStateException("a handler that passes requests on to handler=" + next.name()
+                    + " must have api_errors=" + next.hasErrorFields()));
+        } else {
+            return false;
+        }
+        return true;
     }
 
     /** A resumed request skips the filters, which have seen it. Returns false if a new table has ended the wait. */
@@ -182,7 +217,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
                 registry.exclude(bound);
                 return false;
             }
-            request.response().handlerStarts(bound.bundle(), handlerStartNs);
+            request.response().handlerStarts(bound.bundle(), bound.identity(), handlerStartNs);
             request.response().errorFields(bound.hasErrorFields() && request.parsedBody() == null);
             bound.bundle().call(handler, request);
         } catch (Throwable fault) {

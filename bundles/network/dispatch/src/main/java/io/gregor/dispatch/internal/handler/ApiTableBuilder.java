@@ -9,8 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
 
 /** Builds an {@link ApiTable} from the current handlers, serving states and filters. Immutable. */
 public record ApiTableBuilder(
@@ -25,7 +27,7 @@ public record ApiTableBuilder(
                 .forEach(handler -> handler.keys().forEach(key -> byKey.computeIfAbsent(key, k -> new ArrayList<>())
                         .add(handler)));
         List<ServedApi> apis = new ArrayList<>();
-        byKey.forEach((key, handlers) -> apis.add(serve(key, handlers)));
+        byKey.forEach((key, handlers) -> apis.add(awaitingLost(serve(key, handlers), previous.find(key))));
         for (ServedApi left : previous.all()) {
             ParkedRequests parked = byKey.containsKey(left.key()) ? null : waitPolicy.of(left);
             if (parked != null) {
@@ -35,25 +37,62 @@ public record ApiTableBuilder(
         return new ApiTable(apis);
     }
 
-    /** Only the first handler on trial is used. It serves all connections if the key has no regular handler. */
+    /** Only the first bundle on trial is used. It serves all connections if the key has no regular handler. */
     private ServedApi serve(short key, List<BoundHandler> handlers) {
         List<BoundHandler> tried = handlers.stream().filter(this::isOnTrial).toList();
         List<BoundHandler> settled =
                 handlers.stream().filter(handler -> !isOnTrial(handler)).toList();
         if (tried.isEmpty() || settled.isEmpty()) {
-            return api(key, handlers.get(0), handlers.size() - 1);
+            return api(key, chain(handlers), handlers.size() - 1);
         }
-        ServedApi trial = api(key, tried.get(0), 0);
-        return api(key, settled.get(0), handlers.size() - 2)
-                .withTrial(new TrialHandler(tried.get(0), share(tried.get(0)), trial.minVersion(), trial.maxVersion()));
+        BoundHandler first = tried.get(0);
+        ServedApi trial = api(key, List.of(first), 0);
+        ServedApi regular = api(key, chain(settled), handlers.size() - 2);
+        return regular.withTrial(new TrialHandler(
+                first, share(first), trial.minVersion(), trial.maxVersion(), trialChain(tried, regular.chain())));
     }
 
-    private ServedApi api(short key, BoundHandler handler, int others) {
+    /** Leaves out all versions of a plugin but the first, so that no version passes a request on to another. */
+    private static List<BoundHandler> chain(List<BoundHandler> handlers) {
+        List<BoundHandler> chain = new ArrayList<>();
+        for (BoundHandler handler : handlers) {
+            if (chain.stream().noneMatch(earlier -> earlier.identity().isInOtherVersionOf(handler.identity()))) {
+                chain.add(handler);
+            }
+        }
+        return List.copyOf(chain);
+    }
+
+    /** The bundle on trial goes before handlers of the same ranking. It must not bypass a wrapper that outranks it. */
+    private static List<BoundHandler> trialChain(List<BoundHandler> tried, List<BoundHandler> regular) {
+        HandlerBundle bundle = tried.get(0).bundle();
+        Stream<BoundHandler> own = tried.stream().filter(handler -> handler.bundle() == bundle);
+        return chain(Stream.concat(own, regular.stream()).toList()).stream()
+                .sorted(Comparator.comparingInt(
+                                (BoundHandler handler) -> handler.order().ranking())
+                        .reversed())
+                .toList();
+    }
+
+    /** If only wrappers are left of a chain, the requests that they pass on wait like those of a key without handlers. */
+    private ServedApi awaitingLost(ServedApi api, @Nullable ServedApi previous) {
+        if (previous == null) {
+            return api;
+        }
+        BoundHandler last = api.chain().get(api.chain().size() - 1);
+        List<BoundHandler> before = previous.chain();
+        int wrappers = previous.waiting() == null ? before.size() - 1 : before.size();
+        boolean isLost = before.stream().limit(wrappers).anyMatch(wrapper -> wrapper.identity()
+                .isVersionOf(last.identity()));
+        return isLost ? api.withWaiting(waitPolicy.of(previous)) : api;
+    }
+
+    private ServedApi api(short key, List<BoundHandler> handlers, int others) {
         FilterChain chain = filters.chain(key);
         if (NewApiKeys.contains(key)) {
-            short min = handler.version("api.min.version");
-            return new ServedApi(
-                    key, null, min, handler.version("api.max.version"), min, handler, null, null, chain, others);
+            short min = handlers.get(0).version("api.min.version");
+            short max = handlers.get(0).version("api.max.version");
+            return new ServedApi(key, null, min, max, min, handlers, null, null, chain, others);
         }
         ApiKeys api = ApiKeys.forId(key);
         ApiVersion advertised = versions.of(key).orElseThrow();
@@ -63,7 +102,7 @@ public record ApiTableBuilder(
                 api.oldestVersion(),
                 advertised.maxVersion(),
                 advertised.minVersion(),
-                handler,
+                handlers,
                 null,
                 null,
                 chain,

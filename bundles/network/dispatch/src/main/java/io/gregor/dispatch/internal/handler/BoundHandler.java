@@ -2,6 +2,7 @@ package io.gregor.dispatch.internal.handler;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.api.RequestHandler;
+import io.gregor.dispatch.internal.request.HandlerIdentity;
 import io.gregor.internal.dispatch.InlineHandler;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,6 +30,7 @@ public final class BoundHandler {
     private final Source source;
     private final HandlerBundle bundle;
     private final HandlerOrder order;
+    private final HandlerIdentity identity;
     private final boolean brief;
     private final boolean hasErrorFields;
     private final Set<Short> keys = new HashSet<>();
@@ -43,6 +45,8 @@ public final class BoundHandler {
         this.source = source;
         this.bundle = bundle;
         this.order = order;
+        this.identity =
+                new HandlerIdentity(bundle.symbolicName(), bundle.id(), name(), order.serviceId(), order.ranking());
         this.brief = Boolean.TRUE.equals(reference.getProperty("api.brief"));
         this.hasErrorFields = Boolean.parseBoolean(String.valueOf(reference.getProperty("api.errors")));
         collect(reference.getProperty("api.key"));
@@ -71,6 +75,16 @@ public final class BoundHandler {
     /** Reads a version from a service property; 0 if it is not set. */
     short version(String property) {
         return reference.getProperty(property) instanceof Number number ? number.shortValue() : 0;
+    }
+
+    /** Whether it serves this version of its new API keys. */
+    public boolean servesVersion(short version) {
+        return version >= version("api.min.version") && version <= version("api.max.version");
+    }
+
+    /** What a request remembers of it. */
+    public HandlerIdentity identity() {
+        return identity;
     }
 
     /** The name of its component, or the service's id. */

@@ -31,11 +31,14 @@ public final class BundleCounts {
 
     private volatile Row[] rows = new Row[0];
 
-    /** Records a completed request. Called by the thread that owns the stripe. */
-    public void add(int stripe, int slot, DispatchedRequest completed) {
+    /**
+     * Records a completed request. Called by the thread that owns the stripe.
+     *
+     * @param response the response of this bundle's handler, which a wrapper may have changed since
+     */
+    public void add(int stripe, int slot, DispatchedRequest completed, ResponseState response) {
         long[] cell = cell(stripe, slot);
         RequestTimes times = completed.times();
-        ResponseState response = completed.subject().response();
         long handlerStartNs = response.handlerStartNs();
         add(cell, REQUESTS, 1);
         add(cell, BUSY_NS, Math.max(0, times.localDoneNs() - handlerStartNs) + times.callbackNs());

@@ -218,7 +218,9 @@ public final class HandlerRegistry implements ServedApis {
             ParkedRequests parked = was.waiting();
             ServedApi is = change.after().find(was.key());
             if (parked != null && (is == null || is.waiting() != parked)) {
-                end(was, parked, is != null);
+                // A key that has only wrappers stays in the table when the wait expires.
+                boolean isExpired = was.handler() != null && tables.waitPolicy().leftNs(parked) <= 0;
+                end(was, parked, is != null && !isExpired);
             } else if (parked == null && is != null && is.waiting() != null) {
                 LOGGER.debug("requests wait for a handler: apiKey={} api={}", was.key(), was.name());
             }

@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.handler;
 
 import io.gregor.internal.plugin.ServingState;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -42,10 +43,10 @@ public final class HandlerWaitPolicy {
     /** The parked requests of an API key that has lost its handler; null if its requests may not wait. */
     @Nullable
     ParkedRequests of(ServedApi previous) {
-        BoundHandler handler = previous.handler();
-        ParkedRequests open = handler == null
+        List<BoundHandler> chain = previous.chain();
+        ParkedRequests open = previous.waiting() != null || chain.isEmpty()
                 ? previous.waiting()
-                : new ParkedRequests(handler.bundle().id(), clockNs.getAsLong());
+                : new ParkedRequests(chain.get(chain.size() - 1).bundle().id(), clockNs.getAsLong());
         return open != null && isAllowed(open) && leftNs(open) > 0 ? open : null;
     }
 

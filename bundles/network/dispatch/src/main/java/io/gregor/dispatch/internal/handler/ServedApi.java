@@ -2,7 +2,9 @@ package io.gregor.dispatch.internal.handler;
 
 import io.gregor.dispatch.internal.filter.FilterChain;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.dispatch.internal.request.PassedRequest;
 import io.gregor.internal.dispatch.InlineHandler;
+import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param minVersion the oldest accepted version
  * @param maxVersion the newest accepted version
  * @param advertisedMinVersion the oldest version in ApiVersions; for Produce it is below {@code minVersion}
- * @param handler the handler; null while it is missing
+ * @param chain the handlers, each of which can pass a request on to the next; empty while they are missing
  * @param trial the handler that serves a share of the connections instead; null without a trial
- * @param waiting the parked requests; null while the key has a handler
+ * @param waiting the parked requests; null unless the key has lost the last handler of its chain
  * @param filters the filter chain; null without filters
  * @param others the number of further handlers with lower precedence
  */
@@ -26,7 +28,7 @@ public record ServedApi(
         short minVersion,
         short maxVersion,
         short advertisedMinVersion,
-        @Nullable BoundHandler handler,
+        List<BoundHandler> chain,
         @Nullable TrialHandler trial,
         @Nullable ParkedRequests waiting,
         @Nullable FilterChain filters,
@@ -37,21 +39,42 @@ public record ServedApi(
         return (version >= minVersion && version <= maxVersion) || kafkaApi == ApiKeys.API_VERSIONS;
     }
 
+    /** The handler that clients' requests go to; null while it is missing. */
+    public @Nullable BoundHandler handler() {
+        return chain.isEmpty() ? null : chain.get(0);
+    }
+
     /** A copy with a handler on trial. */
     ServedApi withTrial(TrialHandler tried) {
         return new ServedApi(
-                key, kafkaApi, minVersion, maxVersion, advertisedMinVersion, handler, tried, null, filters, others);
+                key, kafkaApi, minVersion, maxVersion, advertisedMinVersion, chain, tried, null, filters, others);
     }
 
     /** A copy that parks its requests. */
-    ServedApi withoutHandler(ParkedRequests parked, @Nullable FilterChain chain) {
-        return new ServedApi(key, kafkaApi, minVersion, maxVersion, advertisedMinVersion, null, null, parked, chain, 0);
+    ServedApi withoutHandler(ParkedRequests parked, @Nullable FilterChain current) {
+        return new ServedApi(
+                key, kafkaApi, minVersion, maxVersion, advertisedMinVersion, List.of(), null, parked, current, 0);
     }
 
-    /** The regular or trial handler for this request; null while the handler is missing. */
+    /** A copy that parks the requests which its last handler passes on. */
+    ServedApi withWaiting(@Nullable ParkedRequests parked) {
+        return new ServedApi(
+                key, kafkaApi, minVersion, maxVersion, advertisedMinVersion, chain, trial, parked, filters, others);
+    }
+
+    /** The first handler for this request, or the next one if it was passed on; null if there is none. */
     public @Nullable BoundHandler handlerFor(DispatchedRequest request) {
         TrialHandler tried = trial;
-        return tried == null || !tried.takes(request) ? handler : tried.handler();
+        List<BoundHandler> handlers = tried == null || !tried.takes(request) ? chain : tried.chain();
+        if (request instanceof PassedRequest passed) {
+            for (BoundHandler next : handlers) {
+                if (passed.mayGoTo(next.identity())) {
+                    return next;
+                }
+            }
+            return null;
+        }
+        return handlers.isEmpty() ? null : handlers.get(0);
     }
 
     /** Whether the response begins with an error code, also if a filter gives it. */
@@ -62,17 +85,20 @@ public record ServedApi(
 
     /** Whether {@code failed} is on trial, and has left the request in a state in which the regular handler can serve it. */
     public boolean canTakeOver(BoundHandler failed, DispatchedRequest request) {
-        return handler != null
-                && handler != failed
+        return trial != null
+                && trial.handler().bundle() == failed.bundle()
+                && !chain.contains(failed)
+                && request.response().passed() == null
                 && !request.response().isClaimed()
                 && !(keepsBuffer() && request.isReleased());
     }
 
     /** Whether a request certainly keeps its thread for microseconds only. */
     public boolean isBrief() {
+        BoundHandler handler = handler();
         return filters == null
                 && (handler == null || handler.isBrief())
-                && (trial == null || trial.handler().isBrief());
+                && (trial == null || trial.chain().get(0).isBrief());
     }
 
     /**
@@ -80,6 +106,7 @@ public record ServedApi(
      * ApiVersions is the only one that runs inline even if that could block.
      */
     public @Nullable InlineHandler inline() {
+        BoundHandler handler = handler();
         boolean areFiltersBrief = filters == null || (filters.isBrief() && kafkaApi != ApiKeys.API_VERSIONS);
         return handler == null || !areFiltersBrief || trial != null ? null : handler.inline();
     }

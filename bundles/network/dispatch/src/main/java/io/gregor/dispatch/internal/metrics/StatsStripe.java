@@ -5,6 +5,7 @@ import io.gregor.dispatch.internal.jmx.DecayingHistogram;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.RequestNotes;
 import io.gregor.dispatch.internal.request.RequestTimes;
+import io.gregor.dispatch.internal.request.ResponseState;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
@@ -97,11 +98,16 @@ final class StatsStripe {
         if (errors != null) {
             api.countErrors(errors, firstSeen);
         }
-        if (request.response().owner() instanceof HandlerBundle bundle) {
-            bundle.counts().add(number, slot, completed);
-        }
-        if (request.response().failedTrial() instanceof HandlerBundle tried) {
-            tried.counts().addFailure(number, slot);
+        for (DispatchedRequest handled = request;
+                handled != null;
+                handled = handled.response().passed()) {
+            ResponseState response = handled.response();
+            if (response.owner() instanceof HandlerBundle bundle) {
+                bundle.counts().add(number, slot, completed, response);
+            }
+            if (response.failedTrial() instanceof HandlerBundle tried) {
+                tried.counts().addFailure(number, slot);
+            }
         }
     }
 

@@ -98,9 +98,8 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     public boolean isInFlightIn(RequestOwner bundle) {
         DispatchedRequest inner = embedded;
         ResponseState state = request.response();
-        return !state.isClaimed()
-                && (state.owner() == bundle
-                        || (inner != null && inner.response().owner() == bundle));
+        return state.isOwedBy(bundle)
+                || (inner != null && !state.isClaimed() && inner.response().isOwedBy(bundle));
     }
 
     @Override
@@ -223,11 +222,22 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
         connection.post(ThrottleEvent.END);
     }
 
+    /** A wrapper and the handlers below it may each register work. */
     @Override
     public void onForceComplete(Runnable work) {
-        if (!ON_FORCE_COMPLETE.compareAndSet(this, null, work)) {
+        if (ON_FORCE_COMPLETE.getAndUpdate(this, earlier -> both(earlier, work)) == Forced.INSTANCE) {
             completeEarly(work);
         }
+    }
+
+    private static Runnable both(@Nullable Runnable earlier, Runnable work) {
+        if (earlier == null || earlier == Forced.INSTANCE) {
+            return earlier == null ? work : earlier;
+        }
+        return () -> {
+            earlier.run();
+            work.run();
+        };
     }
 
     @Override

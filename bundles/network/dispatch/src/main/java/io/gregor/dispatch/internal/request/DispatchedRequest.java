@@ -7,7 +7,7 @@ import io.gregor.internal.request.Forwardable;
 import io.gregor.internal.request.Metered;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import org.apache.kafka.common.errors.ApiException;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -17,8 +17,6 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.server.quota.ClientQuotaType;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handed from thread to thread: from the processor to a handler thread, and with the response back to the processor.
@@ -31,9 +29,8 @@ import org.slf4j.LoggerFactory;
  *   <li>{@link RequestTimes}: the timestamps for metrics
  * </ul>
  */
-public final class DispatchedRequest implements Request, Metered, Forwardable, RecordFilters.Source, Work {
-    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.ParsedRequest");
-
+public sealed class DispatchedRequest implements Request, Metered, Forwardable, RecordFilters.Source, Work
+        permits PassedRequest {
     /** A large request may take longer inline, because a hand-over would cost its processor a copy. */
     private static final int WORK_UNIT_BYTES = 256 * 1024;
 
@@ -162,7 +159,7 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, R
 
     @Override
     public void onForceComplete(Runnable work) {
-        source.onForceComplete(work);
+        source.onForceComplete(() -> response.whenNotPassedOn(work));
     }
 
     @Override
@@ -351,26 +348,24 @@ public final class DispatchedRequest implements Request, Metered, Forwardable, R
         response.sendError(fault);
     }
 
+    @Override
+    public void passOn() {
+        PassedRequest.pass(this);
+    }
+
+    @Override
+    public <T extends AbstractResponse> void passOn(AbstractRequest passed, Class<T> type, Consumer<? super T> then) {
+        PassedRequest.pass(this, passed, type, then);
+    }
+
+    @Override
+    public void passOnBytes(ByteBuffer passed, Consumer<ByteBuffer> then) {
+        PassedRequest.pass(this, passed, then);
+    }
+
     /** Logs what a handler threw, and sends the error to the client unless the handler has responded. */
     public void fail(Throwable fault) {
-        if (response.isClaimed()) {
-            LOGGER.error("handler failed after it had responded: {}", this, fault);
-            return;
-        }
-        if (Errors.maybeUnwrapException(fault) instanceof ApiException) {
-            LOGGER.debug("request refused: {}", this, fault);
-        } else {
-            response.markFailed();
-            LOGGER.error("handler failed; the client gets the error: {}", this, fault);
-        }
-        try {
-            respondError(fault);
-        } catch (RuntimeException unsendable) {
-            if (!response.isClaimed()) {
-                LOGGER.error("error response could not be sent; the connection is closed: {}", this, unsendable);
-                closeConnection();
-            }
-        }
+        HandlerFaults.report(this, fault);
     }
 
     short responseHeaderVersion() {

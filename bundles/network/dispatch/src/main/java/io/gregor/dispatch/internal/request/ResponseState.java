@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
  *  OPEN ──handler returns without responding──▶ DEFERRED ──claim──▶ CLAIMED
  *  OPEN ──claim──▶ CLAIMED
  * </pre>
+ *
+ * <p>While the request is passed on, nobody can claim it.
  */
 public final class ResponseState {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.dispatch.internal.NotedRequest");
@@ -39,6 +41,8 @@ public final class ResponseState {
     private volatile int state;
     private volatile @Nullable RequestOwner owner;
     private @Nullable RequestOwner failedTrial;
+    private @Nullable HandlerIdentity handler;
+    private volatile @Nullable PassedRequest passed;
     private long handlerStartNs;
     private @Nullable ResponseFilters filters;
     private boolean hasErrorFields;
@@ -61,6 +65,9 @@ public final class ResponseState {
 
     /** Gives the calling thread the right to respond. Every later call throws {@link IllegalStateException}. */
     public void claim() {
+        if (isPassedOn()) {
+            throw new IllegalStateException("the request is passed on, so wait for its response: " + request);
+        }
         int before = STATE.getAndSet(this, CLAIMED);
         if (before == CLAIMED) {
             throw new IllegalStateException("the request already has a response: " + request);
@@ -69,6 +76,43 @@ public final class ResponseState {
         if (before == DEFERRED && bundle != null) {
             bundle.deferredResponseArrived();
         }
+    }
+
+    /** Gives the request to the next handler, until that has completed {@code next}. */
+    void passTo(PassedRequest next) {
+        if (isClaimed() || passed != null) {
+            throw new IllegalStateException("the request has a response, or was passed on before: " + request);
+        }
+        endInline();
+        passed = next;
+    }
+
+    /** The request that the next handler got; null if this one was never passed on. Any thread. */
+    public @Nullable PassedRequest passed() {
+        return passed;
+    }
+
+    /** Whether the next handler has the request now. */
+    boolean isPassedOn() {
+        PassedRequest next = passed;
+        return next != null && !next.hasReturned();
+    }
+
+    /** Runs a callback that may respond, now or when the request has come back. Called by a handler thread. */
+    void whenNotPassedOn(Runnable work) {
+        PassedRequest next = passed;
+        if (next == null) {
+            work.run();
+        } else {
+            next.afterReturn(work);
+        }
+    }
+
+    /** Whether the bundle's handler, or one that the request was passed on to, still owes its response. */
+    boolean isOwedBy(RequestOwner bundle) {
+        PassedRequest next = passed;
+        return !isClaimed()
+                && (owner == bundle || (next != null && next.response().isOwedBy(bundle)));
     }
 
     /** Whether the handler's response goes to the client as it is. */
@@ -104,7 +148,7 @@ public final class ResponseState {
         hasErrorFields = hasThem;
     }
 
-    boolean hasErrorFields() {
+    public boolean hasErrorFields() {
         return hasErrorFields;
     }
 
@@ -174,7 +218,8 @@ public final class ResponseState {
      *
      * @param nowNs the time, or 0 if it equals {@link RequestTimes#dequeuedNs}
      */
-    public void handlerStarts(RequestOwner bundle, long nowNs) {
+    public void handlerStarts(RequestOwner bundle, HandlerIdentity serving, long nowNs) {
+        handler = serving;
         handlerStartNs = nowNs;
         OWNER.lazySet(this, bundle);
     }
@@ -193,6 +238,12 @@ public final class ResponseState {
     /** The bundle whose handler received the request; null if no handler did. */
     public @Nullable RequestOwner owner() {
         return owner;
+    }
+
+    /** The handler that received the request; null if none did. */
+    @Nullable
+    HandlerIdentity handler() {
+        return handler;
     }
 
     /** Takes the request away from a handler on trial that threw. Called by the handler thread. */
@@ -239,7 +290,8 @@ public final class ResponseState {
         isDecidedElsewhere = true;
     }
 
-    void record(AbstractResponse response) {
+    /** Counts the errors of a response, which is all that is kept of one that goes to a wrapper. */
+    void count(AbstractResponse response) {
         try {
             int parts = ResponseErrors.successes(response);
             if (parts == ResponseErrors.UNKNOWN) {
@@ -247,6 +299,22 @@ public final class ResponseState {
             } else {
                 successes = parts;
             }
+        } catch (RuntimeException fault) {
+            logNotRecorded(fault);
+        }
+    }
+
+    void count(@Nullable Map<Errors, Integer> errorCounts) {
+        if (errorCounts == null) {
+            successes = 1;
+        } else {
+            errors = errorCounts;
+        }
+    }
+
+    void record(AbstractResponse response) {
+        count(response);
+        try {
             recordThrottle(response.throttleTimeMs());
             if (RequestLog.isOn()) {
                 request.ensureNotes().response = RequestLog.body(response, request.responseVersion());
@@ -268,11 +336,7 @@ public final class ResponseState {
     }
 
     void record(ByteBuffer body, @Nullable Map<Errors, Integer> errorCounts) {
-        if (errorCounts == null) {
-            successes = 1;
-        } else {
-            errors = errorCounts;
-        }
+        count(errorCounts);
         if (request.isKafkaApi() && RequestLog.isOn()) {
             request.ensureNotes().response =
                     RequestLog.body(request.context().header.apiKey(), body, request.responseVersion());

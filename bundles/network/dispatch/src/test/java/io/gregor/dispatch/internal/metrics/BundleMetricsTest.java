@@ -170,8 +170,27 @@ class BundleMetricsTest {
     }
 
     @Test
+    void requestThatIsPassedOnIsCountedForBothBundlesWithTheirOwnErrors() {
+        services.add(stock, request -> respond(request, Errors.NOT_COORDINATOR), 0, HEARTBEAT);
+        services.add(
+                plugin,
+                request -> request.passOn(HeartbeatResponse.class, refusal -> respond(request, Errors.NONE)),
+                10,
+                HEARTBEAT);
+
+        serve(heartbeat());
+        runOne();
+        runOne();
+        complete();
+
+        assertThat(bundles.accounts())
+                .extracting(Account::bundleId, Account::requests, Account::errors)
+                .containsExactlyInAnyOrder(tuple(stock.id(), 1L, 1L), tuple(plugin.id(), 1L, 0L));
+    }
+
+    @Test
     void trialRequestsAreCountedForTheBundleThatServedThem() {
-        services.add(stock, Request::respondNothing, 10, HEARTBEAT);
+        services.add(stock, Request::respondNothing, 0, HEARTBEAT);
         services.add(plugin, Request::respondNothing, 0, HEARTBEAT);
 
         for (int percent : new int[] {100, 1}) {

@@ -80,13 +80,17 @@ final class TrialEligibility {
         }
     }
 
-    /** During a trial a handler takes precedence over all others. Afterwards it needs the highest ranking. */
+    /**
+     * During a trial a handler goes before those of its ranking, which it would not do afterwards. It may stand below
+     * a plugin that ranks above the distribution, because that one can pass requests on.
+     */
     private static void checkRanking(OfferedService handler, List<OfferedService> others)
             throws RefusedChangeException {
         for (OfferedService other : others) {
             String key =
                     other.isA(RequestHandler.class) ? handler.sharedKey(other).orElse("") : "";
-            if (!key.isEmpty() && other.ranking() >= handler.ranking()) {
+            boolean mayPassOn = other.ranking() > Math.max(0, handler.ranking());
+            if (!key.isEmpty() && other.ranking() >= handler.ranking() && !mayPassOn) {
                 throw new RefusedChangeException(
                         "after the trial it would not serve api.key=" + key + ": service.ranking=" + handler.ranking()
                                 + " is not above that of " + other.bundle() + ", " + other.ranking(),

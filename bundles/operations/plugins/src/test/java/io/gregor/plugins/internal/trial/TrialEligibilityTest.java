@@ -42,6 +42,16 @@ class TrialEligibilityTest {
     }
 
     @Test
+    void aHandlerCanBeTriedBelowAPluginThatMayPassRequestsOn() {
+        List<OfferedService> others = List.of(STOCK, handler("outer", "60", 200));
+
+        assertThatCode(() -> TrialEligibility.check(List.of(handler("a", "60", 100)), others))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> TrialEligibility.check(List.of(handler("a", "60", 200)), others))
+                .hasMessageEndingWith("service.ranking=200 is not above that of outer, 200");
+    }
+
+    @Test
     void ignoresHandlersOfAnotherRole() {
         OfferedService ofController = new OfferedService(
                 "c", List.of(RequestHandler.class.getName()), Set.of("60"), Set.of("controller"), Set.of(), 5);
