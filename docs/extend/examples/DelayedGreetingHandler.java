@@ -11,10 +11,10 @@ import java.util.concurrent.Executors;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 
-/** The asynchronous handler of {@code docs/extend/write-a-plugin.md}. Shared: any thread. */
+/** Looks a greeting up on its own threads, and responds from there. Shared: any thread. */
 @Component
 @ServesApi(api_key = DelayedGreetingHandler.API_KEY, api_brief = true)
-final class DelayedGreetingHandler implements RequestHandler {
+public final class DelayedGreetingHandler implements RequestHandler {
     static final int API_KEY = 10_101;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2);

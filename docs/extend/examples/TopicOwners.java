@@ -22,13 +22,13 @@ public final class TopicOwners implements TopicSettings {
 
     @Activate
     public TopicOwners(@Reference NodeSettings node) {
-        var keys = new ConfigDef().define("owners.teams", Type.LIST, "sales", Importance.HIGH, "All teams.");
-        node.own("owners.", keys, values -> () -> teams = values.getList("owners.teams"));
+        var keys = new ConfigDef().define(TEAMS, Type.LIST, "sales", Importance.HIGH, "All teams.");
+        node.own("owners.", keys, values -> () -> teams = values.getList(TEAMS));
     }
 
     @Override
     public ConfigDef topicSettings() {
-        return new ConfigDef().define("plugin.owners.team", Type.STRING, Importance.HIGH, "The owner.");
+        return new ConfigDef().define(TEAM, Type.STRING, Importance.HIGH, "The owner.");
     }
 
     @Override
