@@ -8,13 +8,14 @@ import org.osgi.framework.ServiceReference;
 /**
  * The position of a handler among those of its API key. The first one serves the key. Immutable.
  *
- * <p>The highest ranking comes first. At equal ranking, the handler that was registered first comes first, as in OSGi.
+ * <p>The highest ranking comes first. At equal ranking, the distribution's handler comes first, because a start
+ * registers it after the plugins and a deployment before them. Then the one that was registered first, as in OSGi.
  * All bundles of one symbolic name share the position of their first handler while any of their handlers is registered,
  * and the newest bundle leads. Example: A1, B and A2, registered in this order, are sorted A2, A1, B. A2 stays ahead of
  * B when A1 is removed.
  *
  * @param ranking {@code service.ranking}
- * @param place the id of the first service of the symbolic name
+ * @param place from the id of the first service of the symbolic name
  * @param bundleId the id of the bundle
  * @param serviceId {@code service.id}
  */
@@ -34,7 +35,7 @@ record HandlerOrder(int ranking, long place, long bundleId, long serviceId) impl
                         !name.isEmpty() && other.bundle().symbolicName().equals(name))
                 .mapToLong(other -> other.order().place())
                 .min()
-                .orElse(serviceId);
+                .orElse(bundle.isPlugin() ? serviceId : Long.MIN_VALUE + serviceId);
         return new HandlerOrder((int) number(reference, Constants.SERVICE_RANKING), place, bundle.id(), serviceId);
     }
 

@@ -41,6 +41,14 @@ class HandlerRegistryTest {
     }
 
     @Test
+    void aPluginThatStartsFirstDoesNotTakeAKeyFromTheDistributionAtEqualRanking() {
+        services.add(FakeBundle.plugin(7, "io.example"), NOTHING, 0, 3);
+        services.add(new FakeBundle(8, "io.gregor.handlers-cluster"), NOTHING, 0, 3);
+
+        assertThat(server(3)).isEqualTo("handler-2");
+    }
+
+    @Test
     void snapshotStaysTheSameUntilAHandlerComesOrGoes() {
         FakeReference<RequestHandler> one = services.add(NOTHING, 0, 3);
         ServedApis.Snapshot first = services.registry.table().snapshot();
