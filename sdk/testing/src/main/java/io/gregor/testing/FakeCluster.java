@@ -86,6 +86,15 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
         return this;
     }
 
+    /** Replaces the settings of a topic. It keeps its id, which {@link #withTopic} would change. */
+    public synchronized FakeCluster withSettings(String name, Map<String, String> values) {
+        Topic before =
+                topic(name).orElseThrow(() -> new IllegalArgumentException("no topic=" + name + "; call withTopic"));
+        withTopic(name, before.partitions().size(), values);
+        topics.computeIfPresent(name, (same, made) -> new Topic(name, before.id(), made.settings(), made.partitions()));
+        return this;
+    }
+
     /** Denies one operation. The principal of a fake request is {@link KafkaPrincipal#ANONYMOUS}. */
     public synchronized void deny(KafkaPrincipal principal, AclOperation operation, ResourceType type, String name) {
         denials.add(new Denial(principal, operation, type, name));
@@ -181,6 +190,12 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
     }
 
     @Override
+    public CompletionStage<RecordMetadata> resume(
+            String filter, RequestContext writer, ProducerRecord<byte[], byte[]> record) {
+        return append(record);
+    }
+
+    @Override
     public synchronized CompletableFuture<Void> follow(
             String topic, Start start, Consumer<ConsumerRecords<byte[], byte[]>> listener) {
         CompletableFuture<Void> end = new CompletableFuture<>();
@@ -264,6 +279,14 @@ public final class FakeCluster implements Topics, ClusterState, ClusterMetadata,
         next.compute(key, (same, previous) -> value);
         states.put(name, Collections.unmodifiableMap(next));
         return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public synchronized CompletionStage<Boolean> compareAndSet(
+            String name, String key, @Nullable String expected, @Nullable String value) {
+        return Objects.equals(states.getOrDefault(name, Map.of()).get(key), expected)
+                ? put(name, key, value).thenApply(stored -> true)
+                : CompletableFuture.completedFuture(false);
     }
 
     @Override

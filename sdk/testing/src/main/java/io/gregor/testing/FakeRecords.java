@@ -37,6 +37,7 @@ abstract class FakeRecords<S extends FakeRecords<S>> implements FilteredRecords 
     private final List<FakeRecord> records = new ArrayList<>();
     private final TopicPartition partition;
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
+    private String clientId = "client";
     private AbstractConfig settings = new AbstractConfig(new ConfigDef(), Map.of(), false);
     private @Nullable Errors refusal;
 
@@ -78,6 +79,12 @@ abstract class FakeRecords<S extends FakeRecords<S>> implements FilteredRecords 
     /** Makes {@code User:name} the client's principal, in place of the anonymous one. */
     public final S user(String name) {
         principal = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name);
+        return self();
+    }
+
+    /** Gives the client this id, in place of {@code client}. */
+    public final S clientId(String id) {
+        clientId = id;
         return self();
     }
 
@@ -153,7 +160,7 @@ abstract class FakeRecords<S extends FakeRecords<S>> implements FilteredRecords 
 
     @Override
     public final RequestContext context() {
-        RequestHeader header = new RequestHeader(api(), api().latestVersion(), "client", 7);
+        RequestHeader header = new RequestHeader(api(), api().latestVersion(), clientId, 7);
         return FakeRequest.context(header, "PLAINTEXT", principal, SecurityProtocol.PLAINTEXT);
     }
 

@@ -21,6 +21,8 @@ import io.gregor.services.internal.ImageMetadata;
 import io.gregor.services.internal.OwnNode;
 import io.gregor.shared.keys.InternalTopic;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ public final class PluginServices implements OwnNode {
     private final CallerRules rules;
     private final ClusterClient client;
 
+    private volatile @Nullable ExecutorService sweeping;
     private volatile @Nullable KRaftMetadataCache cache;
     private volatile @Nullable BrokerClients clients;
     private volatile boolean isReady;
@@ -74,12 +77,14 @@ public final class PluginServices implements OwnNode {
         lasting.offer(ClusterAdmin.class, client.admin(), Map.of());
         lasting.offer(ClusterState.class, client.states(), Map.of());
         lasting.offer(Topics.class, client.topics(), Map.of());
+        sweeping = client.startSweeping();
         slot.taken();
     }
 
     @Deactivate
     void stop() {
         isStopped = true;
+        Optional.ofNullable(sweeping).ifPresent(ExecutorService::shutdownNow);
         slot.leave(state, () -> {
             lasting.close();
             client.close();

@@ -63,7 +63,7 @@ class CallerRulesTest {
     @Test
     void everyTopicIsGuardedWhileDispatchIsAbsent() {
         assertThat(rules.filter(CALLER, AclOperation.READ, "t")).isPresent();
-        assertThatThrownBy(() -> rules.requireUnfiltered(CALLER, AclOperation.READ, "t"))
+        assertThatThrownBy(() -> rules.requireNoRequestFilter(CALLER, AclOperation.READ, "t"))
                 .hasMessageContaining("dispatch is stopped");
     }
 

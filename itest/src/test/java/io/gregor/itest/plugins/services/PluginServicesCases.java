@@ -3,6 +3,7 @@ package io.gregor.itest.plugins.services;
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.LongRun;
 import io.gregor.itest.SharedCluster;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +60,20 @@ public class PluginServicesCases {
         assertThat(call(1, "directories")).isEqualTo("[1, 2, 3]");
         assertThat(call(1, "topic elsewhere")).contains("leader=3", "replicas=[3, 2]");
         assertThat(call(1, "brokers")).contains("id=3, rack=Optional[");
+    }
+
+    @Test
+    void threeBrokersCountWithoutALossWhileTheLeaderMoves() {
+        TopicPartition state = new TopicPartition("__gregor_state_probe", 0);
+        deployed.forEach(broker -> call(broker, "read count"));
+
+        List<CompletableFuture<String>> counting = deployed.stream()
+                .map(broker -> Background.supply(() -> call(broker, "count 15")))
+                .toList();
+        cluster.topics().moveLeader(state, cluster.topics().state(state).leader() % 3 + 1);
+
+        assertThat(counting.stream().map(Waits::get)).containsOnly("counted");
+        soon().untilAsserted(() -> assertThat(call(1, "read count")).isEqualTo("45"));
     }
 
     @Test

@@ -83,6 +83,7 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
             case "own-append" -> topics.append(new ProducerRecord<>(words[1], words[2].getBytes(UTF_8)));
             case "follow" -> follow(caller, words[1]);
             case "put" -> state.put("probe", words[1], words[2]);
+            case "count" -> count(Integer.parseInt(words[1]));
             case "read" -> state.read("probe").thenApply(all -> all.get(words[1]));
             case "create" ->
                 admin.createTopics(List.of(new NewTopic(words[1], 1, (short) 1)))
@@ -99,6 +100,18 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
         };
     }
 
+    /** Adds one to a counter so many times, while it keeps another key busy. */
+    private CompletionStage<?> count(int times) {
+        return times == 0
+                ? CompletableFuture.completedFuture("counted")
+                : state.read("probe").thenCompose(all -> {
+                    state.put("probe", "busy", instance);
+                    String next = Integer.toString(Integer.parseInt(all.getOrDefault("count", "0")) + 1);
+                    return state.compareAndSet("probe", "count", all.get("count"), next)
+                            .thenCompose(isSet -> count(isSet ? times - 1 : times));
+                });
+    }
+
     private Object atOnce(RequestContext caller, String[] words) {
         return switch (words[0]) {
             case "seen" -> String.join(" ", seen.get(words[1]));
@@ -108,6 +121,8 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
                         + metadata.settings(words[1], KEYS).map(AbstractConfig::values);
             case "brokers" -> metadata.brokers();
             case "may-read" -> clients.isAllowed(caller, AclOperation.READ, ResourceType.TOPIC, words[1]);
+            case "may-act" ->
+                clients.isAllowed(caller, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, "kafka-cluster");
             case "throttle" -> {
                 clients.throttle(caller, Duration.ofMillis(300));
                 yield "";
@@ -136,6 +151,9 @@ public final class ServicesProbe implements RequestHandler, RecordFilter, TopicS
         String value = UTF_8.decode(record.value()).toString();
         if (value.equals("slow")) {
             clients.throttle(records.context(), Duration.ofMillis(300));
+        } else if (value.equals("who")) {
+            RequestContext writer = records.context();
+            record.replaceValue(UTF_8.encode(writer.principal + "@" + writer.clientAddress.getHostAddress()));
         } else if (value.startsWith("bad")) {
             records.suspend(
                     topics.append(new ProducerRecord<>(

@@ -1,6 +1,7 @@
 package io.gregor.api.cluster;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
@@ -10,7 +11,8 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p>The state NAME is the compacted topic {@code __gregor_state_NAME}. Its first use creates it, with {@code
  * offsets.topic.replication.factor} replicas, and deleting it empties the state. Clients with rights on that topic can
- * read and change it. A name has up to 100 lower-case letters, digits and dashes, and a node uses up to 32 at a time.
+ * read and change it, but listings mark it as internal. A value that is removed or replaced leaves the disks within two
+ * hours. A name has up to 100 lower-case letters, digits and dashes, and a node uses up to 32 at a time.
  *
  * <p>A result fails with an IllegalArgumentException for a bad name or key, and with Kafka's TimeoutException if the
  * topic cannot be reached for 30 seconds. A change may then be stored or not.
@@ -41,4 +43,22 @@ public interface ClusterState {
      *     UTF-8 and 128 bytes. It fails with BufferExhaustedException while 4 MiB of calls are unanswered
      */
     CompletionStage<Void> put(String name, String key, @Nullable String value);
+
+    /**
+     * Sets or removes a key only if it has an expected value. The comparison and the change are one step for the whole
+     * cluster, also against {@link #put}. Calls that have not completed may take effect in any order.
+     *
+     * @param name the state's name
+     * @param key any text that does not begin with {@code __}
+     * @param expected null if the key must be absent
+     * @param value null removes the key
+     * @return whether it has made the change. Either way, {@link #read} then has what it has found or stored, or something
+     *     newer. It fails as {@code put} does, or with Kafka's UnsupportedVersionException, and without a change, while
+     *     the leader of the state's topic runs Kafka or release 0.2
+     */
+    default CompletionStage<Boolean> compareAndSet(
+            String name, String key, @Nullable String expected, @Nullable String value) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException(getClass().getName() + " does not implement compareAndSet"));
+    }
 }

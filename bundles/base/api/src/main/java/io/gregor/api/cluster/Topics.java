@@ -13,10 +13,10 @@ import org.osgi.annotation.versioning.ProviderType;
 /**
  * Appends to topics and follows them, whichever broker leads them. Shared: any thread.
  *
- * <p>The leader's filters see these requests with the broker's principal and {@link #CLIENT_ID}. Only the record filters
- * of a topic that is followed see the <em>caller</em> instead. So the methods that take one fail with a
- * PolicyViolationException if another filter guards the topic: a record filter on write, or a request filter of this node
- * that fails closed and would see the caller's Produce or Fetch. The caller's quotas are not charged.
+ * <p>The leader's filters see these requests with the broker's principal and {@link #CLIENT_ID}. With the methods that take
+ * a <em>caller</em>, the record filters see that client instead. Request filters cannot, so those methods fail with a
+ * PolicyViolationException if a request filter of this node fails closed and would see the caller's Produce or Fetch. The
+ * caller's quotas are not charged.
  */
 @ProviderType
 public interface Topics {
@@ -38,13 +38,30 @@ public interface Topics {
     CompletionStage<RecordMetadata> append(ProducerRecord<byte[], byte[]> record);
 
     /**
-     * Appends a record for a client, which needs WRITE on the topic. The calling thread asks the authorizer.
+     * Appends a record for a client, which needs WRITE on the topic. The calling thread asks the authorizer. The leader's
+     * record filters see the caller's principal, address, listener and client id, and may change, drop or refuse the record.
      *
      * @param caller the context of the client's request
      * @param record as for {@link #append(ProducerRecord)}
-     * @return as there; it also fails with TopicAuthorizationException or PolicyViolationException
+     * @return as there; it also fails with TopicAuthorizationException, with a filter's refusal, or with
+     *     PolicyViolationException if the topic has a record filter on write and its leader runs Kafka or release 0.2
      */
     CompletionStage<RecordMetadata> append(RequestContext caller, ProducerRecord<byte[], byte[]> record);
+
+    /**
+     * Appends a record that a record filter has once dropped and kept elsewhere. It begins at that filter, so the earlier
+     * ones do not change it a second time. The authorizer is not asked, because it has admitted the writer then.
+     *
+     * @param filter the {@code filter_name}; while the topic lacks that filter on its leader, the append is repeated
+     * @param writer the client that this filter and the later ones see
+     * @param record as the filter saw it
+     * @return as for {@link #append(RequestContext, ProducerRecord)}
+     */
+    default CompletionStage<RecordMetadata> resume(
+            String filter, RequestContext writer, ProducerRecord<byte[], byte[]> record) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException(getClass().getName() + " does not implement resume"));
+    }
 
     /**
      * Follows all partitions of a topic as the plugin, with {@code read_committed} and without a group. It waits for a

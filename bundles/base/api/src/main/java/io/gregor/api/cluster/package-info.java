@@ -12,7 +12,7 @@
  * IllegalStateException, and no task runs.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package io.gregor.api.cluster;
 

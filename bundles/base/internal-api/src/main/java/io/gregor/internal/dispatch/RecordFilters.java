@@ -51,8 +51,22 @@ public interface RecordFilters {
         return this;
     }
 
+    /**
+     * The filters as they judge the client for whom a broker appends.
+     *
+     * @param firstFilter the name of the filter at which the records begin, or empty; a topic without it is not served
+     */
+    default RecordFilters writtenBy(RequestContext writer, String firstFilter) {
+        return this;
+    }
+
     /** Whether the records of a topic in the image must pass {@link #filter}. */
     boolean covers(String topic);
+
+    /** Like {@link #covers}, but also true if only other clients than that of the request pass a filter. */
+    default boolean coversAnyClient(String topic) {
+        return covers(topic);
+    }
 
     /** Whether a processor may run the topic's filters. */
     boolean areBrief(String topic);

@@ -51,6 +51,7 @@ public interface Replicas {
      * @param transactionVersion for a marker, the protocol version of the transaction that it ends; otherwise 0
      * @param refusal a filter's verdict, with which the append fails unless the batch is stored already
      * @param sentBytes the size of the records before any filter
+     * @param keyUnchangedSince unless negative, the append fails if a record from this offset on has the same key
      */
     record PartitionRecords(
             TopicIdPartition partition,
@@ -59,7 +60,20 @@ public interface Replicas {
             short transactionVersion,
             @Nullable RecordValidationException refusal,
             boolean hasGaps,
-            int sentBytes) {
+            int sentBytes,
+            long keyUnchangedSince) {
+        /** Records without a condition. */
+        public PartitionRecords(
+                TopicIdPartition partition,
+                MemoryRecords records,
+                VerificationGuard guard,
+                short transactionVersion,
+                @Nullable RecordValidationException refusal,
+                boolean hasGaps,
+                int sentBytes) {
+            this(partition, records, guard, transactionVersion, refusal, hasGaps, sentBytes, -1);
+        }
+
         /** Records of the size in which they were sent. */
         public PartitionRecords(
                 TopicIdPartition partition,
@@ -83,7 +97,8 @@ public interface Replicas {
 
         /** The same records, of which a filter has dropped some. */
         public PartitionRecords withGaps() {
-            return new PartitionRecords(partition, records, guard, transactionVersion, refusal, true, sentBytes);
+            return new PartitionRecords(
+                    partition, records, guard, transactionVersion, refusal, true, sentBytes, keyUnchangedSince);
         }
 
         /** Records that need no transaction verification. */
@@ -93,12 +108,20 @@ public interface Replicas {
 
         /** The same records with the guard of their verified transaction. */
         public PartitionRecords guardedBy(VerificationGuard verified) {
-            return new PartitionRecords(partition, records, verified, transactionVersion, refusal, hasGaps, sentBytes);
+            return new PartitionRecords(
+                    partition, records, verified, transactionVersion, refusal, hasGaps, sentBytes, keyUnchangedSince);
         }
 
         /** What the record filters have made of these records. */
         public PartitionRecords filtered(MemoryRecords changed, @Nullable RecordValidationException verdict) {
-            return new PartitionRecords(partition, changed, guard, transactionVersion, verdict, false, sentBytes);
+            return new PartitionRecords(
+                    partition, changed, guard, transactionVersion, verdict, false, sentBytes, keyUnchangedSince);
+        }
+
+        /** The same records as a compare-and-set. */
+        public PartitionRecords ifKeyUnchangedSince(long offset) {
+            return new PartitionRecords(
+                    partition, records, guard, transactionVersion, refusal, hasGaps, sentBytes, offset);
         }
     }
 

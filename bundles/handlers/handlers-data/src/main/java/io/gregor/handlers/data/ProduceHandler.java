@@ -8,6 +8,7 @@ import io.gregor.handlers.data.internal.ByteQuotas;
 import io.gregor.handlers.data.internal.FilteredWrites;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
 import io.gregor.handlers.data.internal.PlainAppends;
+import io.gregor.handlers.data.internal.PluginAppends;
 import io.gregor.handlers.data.internal.ProduceResponseBuilder;
 import io.gregor.handlers.data.internal.RecordFiltering;
 import io.gregor.handlers.data.internal.TransactionalBatches;
@@ -24,6 +25,7 @@ import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.transactions.TransactionVerification;
 import io.gregor.internal.transactions.TransactionVerification.Verified;
+import io.gregor.shared.produce.AppendTerms;
 import io.gregor.shared.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -103,6 +105,7 @@ public final class ProduceHandler implements InlineHandler {
     @Override
     public boolean runsInline(Request request) {
         return authorization.decidesInMemory()
+                && !PluginAppends.hasTerms(request)
                 && !replicas.hasPluginSelector()
                 && PlainAppends.areAll(request.body(ProduceRequest.class), metadata.cache(), replicas)
                 && FilteredWrites.areBrief(request, metadata);
@@ -110,7 +113,14 @@ public final class ProduceHandler implements InlineHandler {
 
     @Override
     public void handle(Request request) {
-        new Call(request).run();
+        AppendTerms terms;
+        try {
+            terms = PluginAppends.accept(request, authorization);
+        } catch (ApiException refused) {
+            request.respondError(refused);
+            return;
+        }
+        new Call(request).run(terms);
     }
 
     /** One request; owned by the thread that handles it until its records are appended. */
@@ -143,7 +153,7 @@ public final class ProduceHandler implements InlineHandler {
                     request.apiVersion(), new LeaderEndpoints(replicas, cache, context.listenerName));
         }
 
-        void run() {
+        void run(@Nullable AppendTerms terms) {
             for (TopicProduceData topic : produce.data().topicData()) {
                 if (!take(topic)) {
                     request.respondError(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception());
@@ -151,6 +161,9 @@ public final class ProduceHandler implements InlineHandler {
                 }
             }
             RecordFilters filters = RecordFiltering.of(request, metadata);
+            if (terms != null) {
+                filters = PluginAppends.apply(terms, context, filters, accepted);
+            }
             if (filters == null) {
                 store();
             } else {

@@ -1,5 +1,6 @@
 package io.gregor.services.internal;
 
+import io.gregor.shared.produce.AppendTerms;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -27,6 +28,13 @@ final class Append {
     /** Throws if the records may no longer be sent. */
     Runnable check = () -> {};
 
+    /** What the leader must do beyond an ordinary append. */
+    @Nullable
+    AppendTerms terms;
+
+    /** For a client's records: the terms once the topic turns out to have a record filter. */
+    AppendTerms.@Nullable AsClient client;
+
     /** If set, the records must not go to a later topic of the same name. */
     @Nullable
     Uuid topicId;
@@ -48,7 +56,7 @@ final class Append {
     }
 
     boolean sharesBatch() {
-        return !isAlone && sequence == RecordBatch.NO_SEQUENCE;
+        return !isAlone && sequence == RecordBatch.NO_SEQUENCE && !(terms instanceof AppendTerms.IfKeyUnchanged);
     }
 
     static MemoryRecords batch(List<Append> appends) {

@@ -1,5 +1,7 @@
 package io.gregor.services.internal;
 
+import io.gregor.shared.produce.AppendTerms;
+import io.gregor.shared.produce.TermsField;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,10 +22,12 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -42,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Owned by the loop.
  *
  * <p>A filter may hold a request until an append to another topic is done. So a request has one topic, and topics with
- * filters cannot use up the requests of the others.
+ * filters cannot use up the requests of the others. All appends of a request have the same {@link AppendTerms}.
  */
 final class Appender {
     /** To one broker, for topics with filters and again for those without. */
@@ -172,7 +176,10 @@ final class Appender {
             List<PartitionQueue> sent = new ArrayList<>();
             int roomBytes = REQUEST_BYTES;
             for (PartitionQueue queue : due) {
-                roomBytes = queue.take(topic.id(), roomBytes);
+                roomBytes = queue.take(
+                        topic.id(),
+                        roomBytes,
+                        sent.isEmpty() ? null : sent.get(0).sent.get(0));
                 if (!queue.sent.isEmpty()) {
                     sent.add(queue);
                     data.partitionData()
@@ -187,6 +194,10 @@ final class Appender {
             ProduceRequestData request =
                     new ProduceRequestData().setAcks(ALL_ACKS).setTimeoutMs(Parts.TIMEOUT_MS);
             request.topicData().add(data);
+            AppendTerms terms = sent.get(0).sent.get(0).terms;
+            if (terms != null) {
+                TermsField.add(request, terms);
+            }
             busyBrokers.add(leader);
             inFlight.merge(share, 1, Integer::sum);
             topics.remove(name);
@@ -199,7 +210,8 @@ final class Appender {
                     produced.data().responses().forEach(one -> one.partitionResponses()
                             .forEach(result -> results.put(result.index(), result)));
                 }
-                sent.forEach(queue -> queue.answered(results.get(queue.index), fault));
+                sent.forEach(queue ->
+                        queue.answered(leader, results.getOrDefault(queue.index, results.get(~queue.index)), fault));
             });
         }
     }
@@ -238,8 +250,8 @@ final class Appender {
                     + Parts.TIMEOUT_MS + ": " + reason);
         }
 
-        /** Takes the next batch, and returns the room that is left. */
-        int take(Uuid topicId, int roomBytes) {
+        /** Takes the next batch for a request that may have a first append already, and returns the room that is left. */
+        int take(Uuid topicId, int roomBytes, @Nullable Append first) {
             int leftBytes = roomBytes;
             while (leftBytes > 0 && !waiting.isEmpty() && (sent.isEmpty() || joins(waiting.element(), leftBytes))) {
                 Append next = waiting.remove();
@@ -248,6 +260,11 @@ final class Appender {
                         throw new UnknownTopicIdException("topic=" + topic + " was deleted meanwhile");
                     }
                     next.check.run();
+                    Append before = sent.isEmpty() ? first : sent.get(0);
+                    if (before != null && !Objects.equals(before.terms, next.terms)) {
+                        waiting.addFirst(next);
+                        break;
+                    }
                     sent.add(next);
                     leftBytes -= next.bytes;
                 } catch (RuntimeException refused) {
@@ -261,7 +278,7 @@ final class Appender {
             return sent.get(0).sharesBatch() && next.sharesBatch() && next.bytes <= leftBytes;
         }
 
-        void answered(@Nullable PartitionProduceResponse result, @Nullable Throwable fault) {
+        void answered(int leader, @Nullable PartitionProduceResponse result, @Nullable Throwable fault) {
             if (result == null) {
                 repeatLater(fault == null ? "the response lacks the partition" : String.valueOf(fault.getMessage()));
             } else if (result.errorCode() == Errors.NONE.code()) {
@@ -270,10 +287,26 @@ final class Appender {
                     one.stored(offset, result.logAppendTimeMs());
                     offset += one.records.size();
                 }
+            } else if (result.index() < 0 && result.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+                sent.forEach(one -> one.result.completeExceptionally(termsUnknown(leader, one)));
+            } else if (sent.get(0).terms instanceof AppendTerms.Unfiltered
+                    && result.errorCode() == Errors.POLICY_VIOLATION.code()) {
+                sent.forEach(one -> one.terms = one.client);
+                repeat();
             } else {
                 refused(result);
             }
             sent.clear();
+        }
+
+        /** The leader has not found the partition under the index that {@link TermsField} has given it. */
+        private ApiException termsUnknown(int leader, Append append) {
+            String cause = "broker=" + leader + " leads partition=" + topic + "-" + index
+                    + ", and runs Kafka, Gregor 0.2 or a plugin's own handler of Produce, so it cannot ";
+            String advice = "; upgrade it, or move the leader";
+            return append.client == null
+                    ? new UnsupportedVersionException(cause + "compare and set" + advice)
+                    : new PolicyViolationException(cause + "run the topic's record filters for a client" + advice);
         }
 
         private void refused(PartitionProduceResponse result) {

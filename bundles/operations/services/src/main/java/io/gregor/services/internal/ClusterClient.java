@@ -12,6 +12,9 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One version of the services that use the network. It has threads only while plugins use it. When the next version has
+ * One version of the services that use the network. It has threads only while plugins use it, and one that sweeps. When the next version has
  * taken over, it ends its calls in flight and closes itself. Shared: any thread.
  */
 public final class ClusterClient {
@@ -38,6 +41,7 @@ public final class ClusterClient {
     private final TopicCalls topics;
     private final PluginStates states;
     private final PluginAdmin admin;
+    private final StateSweeper sweeper;
     private final Runnable wake = this::wake;
     private final Map<ClusterTask, TaskRun.Candidate> candidates = Collections.synchronizedMap(new IdentityHashMap<>());
     private volatile boolean isClosed;
@@ -67,6 +71,7 @@ public final class ClusterClient {
         topics = new TopicCalls(parts, appender, guards, shared);
         states = new PluginStates(parts, appender);
         admin = new PluginAdmin(parts, shared.admin());
+        sweeper = new StateSweeper(parts, appender);
     }
 
     /** What the first version begins with. */
@@ -92,6 +97,25 @@ public final class ClusterClient {
         shared.current().set(wake);
         if (!shared.followings().isEmpty()) {
             wake();
+        }
+    }
+
+    /** Has a thread sweep the states' topics, until the caller shuts the result down. */
+    public ExecutorService startSweeping() {
+        ScheduledExecutorService timer =
+                Executors.newSingleThreadScheduledExecutor(EngineThread.daemons("gregor-services-sweeper-"));
+        if (parts.node().isBroker()) {
+            var unused = timer.scheduleWithFixedDelay(
+                    this::sweep, StateSweeper.CHECK_MS, StateSweeper.CHECK_MS, TimeUnit.MILLISECONDS);
+        }
+        return timer;
+    }
+
+    void sweep() {
+        try {
+            sweeper.sweep();
+        } catch (RuntimeException fault) {
+            LOGGER.error("the topics of the plugins' states were not swept; the next attempt follows", fault);
         }
     }
 

@@ -17,11 +17,9 @@ public interface Guards {
     /** Like {@link #filter}, but only for request filters. */
     Optional<String> requestFilter(@Nullable RequestContext caller, AclOperation operation, String topic);
 
-    /** Throws unless the leader's filters can judge the caller. Only record filters can, and only of a reader. */
-    default void requireUnfiltered(RequestContext caller, AclOperation operation, String topic) {
-        Optional<String> filter = operation == AclOperation.READ
-                ? requestFilter(caller, operation, topic)
-                : filter(caller, operation, topic);
+    /** Throws unless the leader's filters can judge the caller. Only record filters can. */
+    default void requireNoRequestFilter(RequestContext caller, AclOperation operation, String topic) {
+        Optional<String> filter = requestFilter(caller, operation, topic);
         if (filter.isPresent()) {
             throw new PolicyViolationException("filter=" + filter.get() + " guards topic=" + topic
                     + ", so no plugin may " + operation + " it for a client; use a producer or consumer");

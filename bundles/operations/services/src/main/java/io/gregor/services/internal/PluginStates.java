@@ -55,8 +55,14 @@ final class PluginStates implements ClusterState {
         });
     }
 
+    @Override
+    public CompletionStage<Boolean> compareAndSet(
+            String name, String key, @Nullable String expected, @Nullable String value) {
+        return change(key, value, () -> new CompareAndSet(parts, open(name), key, expected, value).run());
+    }
+
     /** Checks an entry, and has the loop write it. */
-    CompletableFuture<Void> change(String key, @Nullable String value, Supplier<CompletableFuture<Void>> write) {
+    <T> CompletableFuture<T> change(String key, @Nullable String value, Supplier<CompletableFuture<T>> write) {
         return Parts.attempt(() -> {
             int bytes = StateCopy.bytes(key, Objects.requireNonNullElse(value, ""));
             if (bytes > ENTRY_BYTES) {

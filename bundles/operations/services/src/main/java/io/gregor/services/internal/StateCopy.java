@@ -1,11 +1,15 @@
 package io.gregor.services.internal;
 
 import io.gregor.api.cluster.Topics;
+import io.gregor.shared.produce.AppendTerms;
+import io.gregor.shared.topics.StateTopics;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Uuid;
@@ -17,6 +21,8 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
@@ -34,7 +40,9 @@ import org.pcollections.PMap;
 
 /** This node's copy of one state, which follows its topic. Owned by the loop; any thread may call {@link #use}. */
 final class StateCopy {
-    static final String PREFIX = "__gregor_state_";
+    /** The key of a record that changes nothing. Every release passes over the keys that begin like it. */
+    static final String MARK = "__mark";
+
     static final int LIMIT_BYTES = 8 * 1024 * 1024;
     static final long IDLE_MS = 60_000;
 
@@ -42,6 +50,7 @@ final class StateCopy {
     private static final int LOAD_LIMIT_BYTES = 4 * LIMIT_BYTES;
 
     private static final int OVERHEAD_BYTES = 128;
+    private static final String ID_HEADER = "id";
     private static final long RETRY_MS = 1_000;
     private static final Map<String, String> SETTINGS = Map.of(
             TopicConfig.CLEANUP_POLICY_CONFIG,
@@ -50,6 +59,9 @@ final class StateCopy {
             Integer.toString(LIMIT_BYTES),
             TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
             "false");
+
+    /** The copy removes an id when it reads the record that {@link #writeIfUnchanged} has written with it. */
+    final Set<String> awaitedIds = new HashSet<>();
 
     private final Parts parts;
     private final Appender appender;
@@ -77,7 +89,7 @@ final class StateCopy {
     StateCopy(Parts parts, Appender appender, String name) {
         this.parts = parts;
         this.appender = appender;
-        this.topic = PREFIX + name;
+        this.topic = StateTopics.PREFIX + name;
     }
 
     static int bytes(String key, @Nullable String value) {
@@ -120,20 +132,38 @@ final class StateCopy {
         return more;
     }
 
-    SimpleRecord record(String key, @Nullable String value) {
-        return new SimpleRecord(parts.time().milliseconds(), Utils.utf8(key), value == null ? null : Utils.utf8(value));
+    SimpleRecord record(String key, @Nullable String value, Header... headers) {
+        return new SimpleRecord(
+                parts.time().milliseconds(), Utils.utf8(key), value == null ? null : Utils.utf8(value), headers);
     }
 
     /** Completes when the copy has read as far as the leader's answer points. */
     CompletableFuture<Void> write(List<SimpleRecord> records, int sequence, int growth) {
         Append append = new Append(topic, 0, records);
-        append.topicId = topicId;
         append.sequence = sequence;
+        return write(append, growth);
+    }
+
+    /** Fails with an InvalidUpdateVersionException if the key may have changed in a record that the copy lacks. */
+    CompletableFuture<Void> writeIfUnchanged(String key, @Nullable String value, String id) {
+        Append append = new Append(topic, 0, List.of(record(key, value, new RecordHeader(ID_HEADER, Utils.utf8(id)))));
+        append.terms = new AppendTerms.IfKeyUnchanged(position);
+        return write(append, growth(key, value));
+    }
+
+    /** Completes when the copy has all that was stored before this call. A write proves that, even during an election. */
+    CompletableFuture<Void> catchUp() {
+        return write(new Append(topic, 0, List.of(record(MARK, null))), 0);
+    }
+
+    private CompletableFuture<Void> write(Append append, int growth) {
+        append.topicId = topicId;
         unconfirmedBytes += growth;
         writes++;
         return appender.add(append)
-                .thenCompose(stored ->
-                        Objects.equals(append.topicId, topicId) ? await(stored.offset() + records.size()) : load())
+                .thenCompose(stored -> Objects.equals(append.topicId, topicId)
+                        ? await(stored.offset() + append.records.size())
+                        : load())
                 .whenComplete((all, fault) -> {
                     unconfirmedBytes -= growth;
                     writes--;
@@ -189,8 +219,9 @@ final class StateCopy {
                 .setName(topic)
                 .setNumPartitions(1)
                 .setReplicationFactor(parts.node().stateReplicas());
-        SETTINGS.forEach((key, value) ->
-                wanted.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
+        List.of(SETTINGS, StateSweeper.DEADLINE)
+                .forEach(settings -> settings.forEach((key, value) -> wanted.configs()
+                        .add(new CreatableTopicConfig().setName(key).setValue(value))));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(Parts.TIMEOUT_MS);
         request.topics().add(wanted);
         retryAtMs = Long.MAX_VALUE;
@@ -245,6 +276,10 @@ final class StateCopy {
         }
 
         for (ConsumerRecord<byte[], byte[]> record : decoded.records()) {
+            Header id = record.headers().lastHeader(ID_HEADER);
+            if (id != null && id.value() != null) {
+                awaitedIds.remove(Utils.utf8(id.value()));
+            }
             if (record.key() != null) {
                 set(Utils.utf8(record.key()), record.value() == null ? null : Utils.utf8(record.value()));
             }

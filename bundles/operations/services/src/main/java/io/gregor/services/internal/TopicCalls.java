@@ -3,6 +3,7 @@ package io.gregor.services.internal;
 import io.gregor.api.cluster.Topics;
 import io.gregor.internal.resident.services.Following;
 import io.gregor.internal.resident.services.ServicesState;
+import io.gregor.shared.produce.AppendTerms;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ final class TopicCalls implements Topics {
 
     @Override
     public CompletionStage<RecordMetadata> append(ProducerRecord<byte[], byte[]> record) {
-        return Parts.attempt(() -> submit(record, () -> {}));
+        return Parts.attempt(() -> submit(appendOf(record)));
     }
 
     @Override
@@ -63,12 +64,41 @@ final class TopicCalls implements Topics {
         return Parts.attempt(() -> {
             Topic.validate(record.topic());
             guards.authorize(caller, AclOperation.WRITE, record.topic());
-            // The topic's settings are only certain to be known when it is sent.
-            return submit(record, () -> guards.requireUnfiltered(caller, AclOperation.WRITE, record.topic()));
+            return submit(appendFor(caller, "", record));
         });
     }
 
-    private CompletableFuture<RecordMetadata> submit(ProducerRecord<byte[], byte[]> record, Runnable check) {
+    @Override
+    public CompletionStage<RecordMetadata> resume(
+            String filter, RequestContext writer, ProducerRecord<byte[], byte[]> record) {
+        return Parts.attempt(() -> {
+            if (filter.isEmpty()) {
+                throw new IllegalArgumentException("filter must be the name of a record filter");
+            }
+            return submit(appendFor(writer, filter, record));
+        });
+    }
+
+    /** The records of different clients share their batches for as long as no filter needs to tell them apart. */
+    private Append appendFor(RequestContext caller, String firstFilter, ProducerRecord<byte[], byte[]> record) {
+        Append append = appendOf(record);
+        append.client = AppendTerms.AsClient.of(caller, firstFilter);
+        append.terms = firstFilter.isEmpty() ? new AppendTerms.Unfiltered() : append.client;
+        // The topic's settings are only certain to be known when it is sent.
+        append.check = () -> {
+            guards.requireNoRequestFilter(caller, AclOperation.WRITE, append.topic);
+            if (guards.filter(caller, AclOperation.WRITE, append.topic).isPresent()) {
+                append.terms = append.client;
+            }
+        };
+        return append;
+    }
+
+    private CompletableFuture<RecordMetadata> submit(Append append) {
+        return parts.submit(room, append.bytes, () -> appender.add(append));
+    }
+
+    private Append appendOf(ProducerRecord<byte[], byte[]> record) {
         Topic.validate(record.topic());
         long timeMs =
                 Objects.requireNonNullElse(record.timestamp(), parts.time().milliseconds());
@@ -83,8 +113,7 @@ final class TopicCalls implements Topics {
         if (append.bytes > ROOM_BYTES) {
             throw new RecordTooLargeException("sizeBytes=" + append.bytes + " must be <= " + ROOM_BYTES);
         }
-        append.check = check;
-        return parts.submit(room, append.bytes, () -> appender.add(append));
+        return append;
     }
 
     @Override
@@ -142,7 +171,7 @@ final class TopicCalls implements Topics {
     @Override
     public void checkRead(RequestContext caller, String topic) {
         guards.authorize(caller, AclOperation.READ, topic);
-        guards.requireUnfiltered(caller, AclOperation.READ, topic);
+        guards.requireNoRequestFilter(caller, AclOperation.READ, topic);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.api.cluster.ClusterState;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,25 @@ class PluginStatesTest {
 
         assertThat(node.client.step()).isFalse();
         assertThat(cluster.calls).isEmpty();
+    }
+
+    @Test
+    void unusedTopicOfTheLastReleaseGetsADeadlineAndThenMarksThatRollIt() {
+        cluster.create(TOPIC, 1);
+        cluster.set(TOPIC, "cleanup.policy", "compact");
+        ClusterClient follower = cluster.join(2).client;
+
+        for (int minute = 0; minute <= 60; minute++) {
+            node.client.sweep();
+            follower.sweep();
+            cluster.run(200);
+            cluster.time.advanceMs(59_800);
+        }
+
+        assertThat(node.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, TOPIC)))
+                .containsAllEntriesOf(StateSweeper.DEADLINE);
+        assertThat(cluster.log(TOPIC)).hasSize(6);
+        assertThat(cluster.end(state.read("s"))).isCompletedWithValue(Map.of());
     }
 
     private void put(String key, String value) {

@@ -1,9 +1,13 @@
 package io.gregor.services.internal;
 
+import static io.gregor.services.internal.SimulatedLog.endOf;
+import static io.gregor.services.internal.SimulatedLog.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.resident.services.ServicesState;
+import io.gregor.shared.produce.AppendTerms;
+import io.gregor.shared.produce.TermsField;
 import io.gregor.testing.ManualTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +28,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -34,6 +39,7 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -48,20 +54,19 @@ import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
@@ -72,6 +77,20 @@ final class SimulatedCluster {
     final ManualTime time = new ManualTime();
     final Set<String> filtered = new HashSet<>();
     final Set<String> denied = new HashSet<>();
+
+    /** Topics that the senders know to have a record filter, and those of which only the leader knows it. */
+    final Set<String> recordFiltered = new HashSet<>();
+
+    final Set<String> filteredOnLeader = new HashSet<>();
+
+    /** The brokers that ignore the terms of an append. */
+    final Set<Integer> older = new HashSet<>();
+
+    /** For each stored batch, the terms that its leader has honoured, or null. */
+    final List<AppendTerms> honoured = new ArrayList<>();
+
+    /** So many Produce requests are served, and then fail. */
+    int lostResponses;
 
     /** Requests that get no answer for now. */
     Predicate<Call> held = call -> false;
@@ -162,12 +181,12 @@ final class SimulatedCluster {
 
         @Override
         public Optional<String> filter(RequestContext caller, AclOperation operation, String topic) {
-            return Optional.of("mask").filter(name -> filtered.contains(topic));
+            return Optional.of("mask").filter(name -> filtered.contains(topic) || recordFiltered.contains(topic));
         }
 
         @Override
         public Optional<String> requestFilter(RequestContext caller, AclOperation operation, String topic) {
-            return filter(caller, operation, topic);
+            return Optional.of("mask").filter(name -> filtered.contains(topic));
         }
     }
 
@@ -230,9 +249,7 @@ final class SimulatedCluster {
     }
 
     List<String> values(String topic) {
-        List<String> values = new ArrayList<>();
-        log(topic).forEach(batch -> batch.records().forEach(record -> values.add(Utils.utf8(record.value()))));
-        return values;
+        return SimulatedLog.values(log(topic));
     }
 
     /** Lets time pass, and runs all that is due in it. */
@@ -266,14 +283,8 @@ final class SimulatedCluster {
     private boolean answer(Call call) {
         AbstractResponse response =
                 switch (call.request().apiKey()) {
-                    case PRODUCE ->
-                        produce(
-                                call.to(),
-                                ((ProduceRequest) call.request())
-                                        .data()
-                                        .topicData()
-                                        .iterator()
-                                        .next());
+                    case PRODUCE -> produce(call.to(), ((ProduceRequest) call.request()).data());
+                    case INCREMENTAL_ALTER_CONFIGS -> alter((IncrementalAlterConfigsRequest) call.request());
                     case FETCH -> fetch((FetchRequest) call.request(), call.sinceMs());
                     case LIST_OFFSETS ->
                         offsets(((ListOffsetsRequest) call.request()).topics().get(0));
@@ -284,7 +295,16 @@ final class SimulatedCluster {
                                 .iterator()
                                 .next());
                 };
+        if (response instanceof ProduceResponse && lostResponses-- > 0) {
+            return call.response().completeExceptionally(new NetworkException("lost"));
+        }
         return response != null && call.response().complete(response);
+    }
+
+    private AbstractResponse alter(IncrementalAlterConfigsRequest request) {
+        request.data().resources().forEach(topic -> topic.configs()
+                .forEach(config -> set(topic.resourceName(), config.name(), config.value())));
+        return new IncrementalAlterConfigsResponse(0, Map.of());
     }
 
     private AbstractResponse create(CreatableTopic topic) {
@@ -297,14 +317,18 @@ final class SimulatedCluster {
         return new CreateTopicsResponse(data);
     }
 
-    private AbstractResponse produce(int broker, TopicProduceData topic) {
+    private AbstractResponse produce(int broker, ProduceRequestData request) {
+        AppendTerms terms = older.contains(broker) ? null : TermsField.accept(request);
+        TopicProduceData topic = request.topicData().iterator().next();
         TopicProduceResponse results = new TopicProduceResponse();
         for (PartitionProduceData one : topic.partitionData()) {
             MemoryRecords records = (MemoryRecords) one.records();
             PartitionRegistration partition = image.topics().getPartition(topic.topicId(), one.index());
-            Errors error = partition == null || partition.leader != broker
-                    ? Errors.NOT_LEADER_OR_FOLLOWER
-                    : verdict.apply(records);
+            Errors error = one.index() < 0
+                    ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+                    : partition == null || partition.leader != broker
+                            ? Errors.NOT_LEADER_OR_FOLLOWER
+                            : judge(topic.name(), records, terms);
             PartitionProduceResponse result =
                     new PartitionProduceResponse().setIndex(one.index()).setErrorCode(error.code());
             results.partitionResponses()
@@ -315,30 +339,16 @@ final class SimulatedCluster {
         return new ProduceResponse(data);
     }
 
-    /** Like a log, it knows a retry by its sequences alone. */
-    private static PartitionProduceResponse store(
-            List<MemoryRecords> log, MemoryRecords records, PartitionProduceResponse result) {
-        MutableRecordBatch batch = records.batches().iterator().next();
-        int expected = 0;
-        for (RecordBatch earlier : log.stream()
-                .map(MemoryRecords::firstBatch)
-                .filter(RecordBatch::hasProducerId)
-                .toList()) {
-            if (earlier.baseSequence() == batch.baseSequence() && earlier.lastSequence() == batch.lastSequence()) {
-                return result.setBaseOffset(earlier.baseOffset());
-            }
-            expected = earlier.lastSequence() + 1;
+    private Errors judge(String topic, MemoryRecords records, AppendTerms terms) {
+        if (terms instanceof AppendTerms.Unfiltered && filteredOnLeader.contains(topic)) {
+            return Errors.POLICY_VIOLATION;
         }
-        if (batch.hasProducerId() && batch.baseSequence() != expected) {
-            return result.setErrorCode(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code());
+        if (terms instanceof AppendTerms.IfKeyUnchanged condition
+                && SimulatedLog.hasKey(log(topic), records, condition.sinceOffset())) {
+            return Errors.INVALID_UPDATE_VERSION;
         }
-        batch.setLastOffset(endOf(log) + batch.lastOffset());
-        log.add(records);
-        return result.setBaseOffset(batch.baseOffset());
-    }
-
-    private static long endOf(List<MemoryRecords> log) {
-        return log.isEmpty() ? 0 : log.get(log.size() - 1).firstBatch().nextOffset();
+        honoured.add(terms);
+        return verdict.apply(records);
     }
 
     private AbstractResponse offsets(ListOffsetsTopic topic) {

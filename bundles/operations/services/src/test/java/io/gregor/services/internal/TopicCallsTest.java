@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.api.cluster.Topics;
 import io.gregor.api.cluster.Topics.Start;
 import io.gregor.internal.resident.services.Following;
+import io.gregor.shared.produce.AppendTerms;
 import io.gregor.testing.Fake;
+import io.gregor.testing.FakeCommandCall;
 import io.gregor.testing.FakeRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +151,57 @@ class TopicCallsTest {
 
         assertThat(cluster.fault(early)).isInstanceOf(PolicyViolationException.class);
         assertThat(cluster.values("late")).isEmpty();
+    }
+
+    @Test
+    void callersShareABatchWhileNoFilterTellsThemApart() {
+        List.of("alice", "bob").forEach(this::appendAs);
+        cluster.run(500);
+
+        assertThat(cluster.values("t")).containsExactly("alice", "bob");
+        assertThat(cluster.honoured).containsExactly(new AppendTerms.Unfiltered());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void filteredRecordsGoInOrderAndEachAsItsOwnClient(boolean isKnownToSender) {
+        (isKnownToSender ? cluster.recordFiltered : cluster.filteredOnLeader).add("t");
+
+        List.of("alice", "alice", "bob").forEach(this::appendAs);
+        append("t", "own");
+        appendAs("alice");
+        cluster.run(1_000);
+
+        assertThat(cluster.values("t")).containsExactly("alice", "alice", "bob", "own", "alice");
+        assertThat(cluster.honoured)
+                .map(terms -> terms instanceof AppendTerms.AsClient client
+                        ? client.principal().getName()
+                        : terms)
+                .containsExactly("alice", "bob", null, "alice");
+    }
+
+    @Test
+    void olderLeaderThatTakesOverDuringARetryStoresOnlyUnfilteredRecords() {
+        cluster.older.add(2);
+        cluster.recordFiltered.add("t");
+        cluster.held = call -> true;
+        CompletionStage<RecordMetadata> filtered = appendAs("alice");
+        cluster.run(100);
+
+        cluster.moveLeader("t", 2);
+        cluster.held = call -> false;
+
+        assertThat(cluster.fault(filtered))
+                .isInstanceOf(PolicyViolationException.class)
+                .hasMessageContaining("broker=2 leads partition=t-0");
+        cluster.recordFiltered.clear();
+        cluster.end(appendAs("bob")).join();
+        assertThat(cluster.values("t")).containsExactly("bob");
+    }
+
+    private CompletionStage<RecordMetadata> appendAs(String user) {
+        RequestContext caller = FakeCommandCall.of().by(user).context().orElseThrow();
+        return topics.append(caller, new ProducerRecord<>("t", Utils.utf8(user)));
     }
 
     @ParameterizedTest

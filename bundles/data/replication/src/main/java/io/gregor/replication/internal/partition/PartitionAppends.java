@@ -51,7 +51,8 @@ public final class PartitionAppends {
             RequestLocal local,
             AppendListener client) {
         MemoryRecords records = one.records();
-        Lock lock = one.hasGaps() ? partition.writeLock() : partition.readLock();
+        boolean isConditional = one.keyUnchangedSince() >= 0;
+        Lock lock = one.hasGaps() || isConditional ? partition.writeLock() : partition.readLock();
         lock.lock();
         try {
             Leadership leadership = partition.leadership();
@@ -73,6 +74,9 @@ public final class PartitionAppends {
                     first != null && partition.unknownProducers().check(log, first, leadership.leaderEpoch(), client);
             if (requiredAcks == ACKS_ALL) {
                 requireEnoughInSync(partition, log);
+            }
+            if (isConditional) {
+                UnchangedKey.require(log, records, one.keyUnchangedSince());
             }
             partition.beforeAppend(log);
             LogAppendInfo appended;

@@ -20,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
@@ -227,6 +228,7 @@ public final class RecordAppender {
                 || fault instanceof CorruptRecordException
                 || fault instanceof KafkaStorageException
                 || fault instanceof UnknownTopicIdException
+                || fault instanceof InvalidUpdateVersionException
                 || fault instanceof InvalidTopicException;
     }
 

@@ -15,10 +15,23 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the record filters for the direction and the connection of one request. Immutable. */
+/**
+ * Chooses the record filters for the direction and the connection of one request. Immutable.
+ *
+ * @param firstFilter unless empty, the records have passed the filters before the one of this name
+ */
 record RequestRecordFilters(
-        DispatchedRequest request, RequestContext client, FilterRegistry registry, FilteredTopics topics)
+        DispatchedRequest request,
+        RequestContext client,
+        FilterRegistry registry,
+        FilteredTopics topics,
+        String firstFilter)
         implements RecordFilters {
+    RequestRecordFilters(
+            DispatchedRequest request, RequestContext client, FilterRegistry registry, FilteredTopics topics) {
+        this(request, client, registry, topics, "");
+    }
+
     boolean isWrite() {
         return request.apiKey() == ApiKeys.PRODUCE.id;
     }
@@ -26,12 +39,18 @@ record RequestRecordFilters(
     /** The same after one of the filters has left. */
     RequestRecordFilters current() {
         registry.refresh();
-        return new RequestRecordFilters(request, client, registry, registry.filteredTopics(topics.image()));
+        return new RequestRecordFilters(
+                request, client, registry, registry.filteredTopics(topics.image()), firstFilter);
     }
 
     @Override
     public RecordFilters readBy(RequestContext reader) {
         return new RequestRecordFilters(request, reader, registry, topics);
+    }
+
+    @Override
+    public RecordFilters writtenBy(RequestContext writer, String first) {
+        return new RequestRecordFilters(request, writer, registry, topics, first);
     }
 
     /** The filters that a topic's records pass, in order. */
@@ -41,8 +60,10 @@ record RequestRecordFilters(
             return List.of();
         }
         List<BoundFilter> filters = new ArrayList<>(stages.size());
+        boolean hasBegun = firstFilter.isEmpty();
         for (Stage stage : stages) {
-            if (isCalled(stage.filter()) && stage.covers(client)) {
+            hasBegun = hasBegun || stage.filter().settings().name().equals(firstFilter);
+            if (hasBegun && isCalled(stage.filter()) && stage.covers(client)) {
                 filters.add(isWrite() ? filters.size() : 0, stage.filter());
             }
         }
@@ -62,6 +83,9 @@ record RequestRecordFilters(
                 return registry.missing().report(topic, name);
             }
         }
+        if (!firstFilter.isEmpty() && !has(selection, firstFilter)) {
+            return "topic=" + topic + " has no record filter " + firstFilter + " on its leader";
+        }
         RequestNotes notes = request.notes();
         return notes == null ? null : notes.closure(topic);
     }
@@ -78,6 +102,11 @@ record RequestRecordFilters(
     @Override
     public boolean covers(String topic) {
         return !of(topic).isEmpty() || closure(topic) != null;
+    }
+
+    @Override
+    public boolean coversAnyClient(String topic) {
+        return covers(topic) || topics.of(topic).stages().stream().anyMatch(stage -> isCalled(stage.filter()));
     }
 
     @Override
