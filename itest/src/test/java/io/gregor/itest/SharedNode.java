@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -97,6 +99,13 @@ public final class SharedNode {
         }
     }
 
+    /** The plugins' states are among them. */
+    private static List<String> topicsOfTests(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get().stream()
+                .filter(name -> !Topic.isInternal(name))
+                .toList();
+    }
+
     /** A node that cannot be reset fails one test; the next test gets a new node. */
     private static void reset() throws IOException, ExecutionException, InterruptedException {
         boolean isReset = false;
@@ -104,10 +113,9 @@ public final class SharedNode {
             deleteSettings(admin, "1", ConfigSource.DYNAMIC_BROKER_CONFIG);
             deleteSettings(admin, "", ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
             removePlugins();
-            admin.deleteTopics(admin.listTopics().names().get()).all().get();
-            await().atMost(LIMIT)
-                    .pollDelay(Duration.ZERO)
-                    .until(() -> admin.listTopics().names().get().isEmpty());
+            admin.deleteTopics(topicsOfTests(admin)).all().get();
+            await().atMost(LIMIT).pollDelay(Duration.ZERO).until(() -> topicsOfTests(admin)
+                    .isEmpty());
             isReset = true;
         } finally {
             if (!isReset) {

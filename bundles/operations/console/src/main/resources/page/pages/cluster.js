@@ -69,6 +69,7 @@ const TABLES = {
   topics: {
     title: 'Topics',
     words: ['topic:list'],
+    isShown: row => !row.internal,
     everyMs: 30_000,
     key: row => row.topic,
     none: 'There is no topic.',
@@ -110,7 +111,7 @@ export default function cluster(view) {
   const panelOf = spec => {
     const source = view.command(spec.words, spec.everyMs);
     const draw = table(view, spec);
-    return () => panel(spec.title, source, draw);
+    return () => panel(spec.title, source, all => draw(spec.isShown ? all.filter(spec.isShown) : all));
   };
   const rows = isBroker ? [['behind'], ['moving'], ['groups', 'topics'], ['certificates', 'disks']] : [['certificates']];
   const panels = rows.map(names => names.map(name => panelOf(TABLES[name])));

@@ -30,7 +30,14 @@ function all(view) {
     ],
   });
   const ownFirst = rows => rows.toSorted((a, b) => a.topic.startsWith('__') - b.topic.startsWith('__'));
-  view.show(() => panel('Topics', source, rows => draw(ownFirst(fitting(rows))), input()));
+  let showsInternal = false;
+  const toggle = () => {
+    showsInternal = !showsInternal;
+    view.redraw();
+  };
+  const shown = rows => ownFirst(fitting(rows.filter(row => showsInternal || !row.internal)));
+  view.show(() => panel('Topics', source, rows => draw(shown(rows)),
+    h('button', {type: 'button', onclick: toggle}, showsInternal ? 'Hide internal topics' : 'Show internal topics'), input()));
 }
 
 function one(view, topic) {

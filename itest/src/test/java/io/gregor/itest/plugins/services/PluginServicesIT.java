@@ -5,16 +5,21 @@ import static io.gregor.itest.cluster.Waits.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.api.cluster.Topics;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.update.NextRelease;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -24,12 +29,18 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -86,11 +97,62 @@ class PluginServicesIT {
         assertThat(call("follow orders")).as("the filter does not read").isEqualTo("following");
         call("follow letters");
 
-        assertThat(call("append orders good")).startsWith("POLICY_VIOLATION: filter=letters guards topic=orders");
         assertThat(call("own-append orders bad")).isEqualTo("orders-0@0");
+        assertThat(call("append orders bad")).isEqualTo("orders-0@1");
 
-        awaitAnswer("seen orders", "letters-0@0");
-        awaitAnswer("seen letters", "bad");
+        awaitAnswer("seen orders", "letters-0@0 letters-0@1");
+        awaitAnswer("seen letters", "bad bad");
+    }
+
+    @Test
+    void filterSeesTheCallerAndOnlyABrokerMayNameOne() throws IOException {
+        guard("named");
+        call("follow named");
+        ResourcePattern whole = new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
+        get(admin.createAcls(List.of(new AclBinding(
+                        whole,
+                        new AccessControlEntry(
+                                "User:ANONYMOUS", "127.0.0.1", AclOperation.ALL, AclPermissionType.ALLOW))))
+                .all());
+        awaitAnswer("may-act", "false");
+
+        call("append named who");
+        call("own-append named who");
+        assertThat(claim(ProbeClient.connect(node.port()))).containsOnly(Errors.CLUSTER_AUTHORIZATION_FAILED);
+        assertThat(claim(RawClient.connect(node.port()))).containsOnly(Errors.NONE);
+
+        awaitAnswer("seen named", "User:ANONYMOUS@127.0.0.2 User:ANONYMOUS@127.0.0.1 User:admin@1.2.3.4");
+    }
+
+    private static Set<Errors> claim(RawClient sender) throws IOException {
+        try (sender) {
+            ProduceRequest claim = produce("named", "who", 1);
+            claim.data().unknownTaggedFields().add(claimOf("admin"));
+            RequestHeader header = new RequestHeader(ApiKeys.PRODUCE, claim.version(), Topics.CLIENT_ID, 1);
+            sender.sendBytes(RawClient.frame(claim.serializeWithHeader(header)).array());
+            return AbstractResponse.parseResponse(sender.readFrame(), header)
+                    .errorCounts()
+                    .keySet();
+        }
+    }
+
+    @Test
+    void stateIsInternalAndHasADeadline() {
+        String topic = "__gregor_state_probe";
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+
+        assertThat(get(admin.listTopics().names())).doesNotContain(topic);
+        assertThat(get(admin.describeTopics(List.of(topic)).allTopicNames())
+                        .get(topic)
+                        .isInternal())
+                .isTrue();
+        assertThat(node.shell("topic:list topic=" + topic + " -o json").output())
+                .contains("\"internal\":true");
+        assertThat(get(admin.describeConfigs(List.of(resource)).all())
+                        .get(resource)
+                        .get("max.compaction.lag.ms")
+                        .value())
+                .isEqualTo("3600000");
     }
 
     @Test
@@ -100,9 +162,11 @@ class PluginServicesIT {
             long beganNs = System.nanoTime();
 
             ProbeClient.call(client, "throttle");
-            client.send(produce("slow", 0), 1);
-            assertThat(client.call(produce("slow", 1), 2).throttleTimeMs()).isEqualTo(300);
-            assertThat(client.call(produce("fast", 1), 3).throttleTimeMs()).isZero();
+            client.send(produce("throttled", "slow", 0), 1);
+            assertThat(client.call(produce("throttled", "slow", 1), 2).throttleTimeMs())
+                    .isEqualTo(300);
+            assertThat(client.call(produce("throttled", "fast", 1), 3).throttleTimeMs())
+                    .isZero();
 
             assertThat(Duration.ofNanos(System.nanoTime() - beganNs)).isGreaterThan(Duration.ofMillis(890));
         }
@@ -159,15 +223,23 @@ class PluginServicesIT {
                 .all());
     }
 
-    private static ProduceRequest produce(String value, int acks) {
+    private static ProduceRequest produce(String topic, String value, int acks) {
         ProduceRequestData data = new ProduceRequestData().setAcks((short) acks).setTimeoutMs(30_000);
         data.topicData()
                 .add(new TopicProduceData()
-                        .setName("throttled")
+                        .setName(topic)
                         .setPartitionData(List.of(new PartitionProduceData()
                                 .setRecords(MemoryRecords.withRecords(
                                         Compression.NONE, new SimpleRecord(value.getBytes(UTF_8)))))));
         return ProduceRequest.builder(data).build((short) 12);
+    }
+
+    /** The field in which a broker names its caller. Later releases must still read it. */
+    private static RawTaggedField claimOf(String user) {
+        ByteBuffer field = ByteBuffer.allocate(100);
+        Stream.of("\1\2\3\4", "User", user, "PLAINTEXT", "PLAINTEXT", "app", "")
+                .forEach(part -> field.putInt(part.length()).put(part.getBytes(UTF_8)));
+        return new RawTaggedField(10_001, Arrays.copyOf(field.array(), field.position()));
     }
 
     private static AclBinding acl(String host, AclPermissionType permission) {

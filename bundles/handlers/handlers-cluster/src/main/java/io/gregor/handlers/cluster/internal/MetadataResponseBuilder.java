@@ -3,6 +3,7 @@ package io.gregor.handlers.cluster.internal;
 import io.gregor.internal.broker.AutoTopicCreation;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.shared.topics.StateTopics;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -82,6 +83,7 @@ public final class MetadataResponseBuilder {
         Set<String> allowed = create ? withoutForbiddenCreations(visible, topics) : visible;
         List<MetadataResponseTopic> found = view.getTopicMetadata(
                 allowed, context.listenerName, request.version() == 0, request.version() >= LISTENER_ERROR_VERSION);
+        found.forEach(topic -> topic.setIsInternal(topic.isInternal() || StateTopics.isState(topic.name())));
         topics.addAll(found);
         if (found.size() < allowed.size() && !request.isAllTopics()) {
             topics.addAll(missing(allowed, found, create ? autoTopics : null));

@@ -2,6 +2,7 @@ package io.gregor.handlers.cluster.internal;
 
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
+import io.gregor.shared.topics.StateTopics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -71,8 +72,8 @@ public final class TopicPages {
                 name -> firstPartition(name, cursor),
                 Math.max(Math.min(maxPartitions, body.responsePartitionLimit()), 1),
                 isAll);
-        page.topics()
-                .forEach(topic -> topic.setTopicAuthorizedOperations(
+        page.topics().forEach(topic -> topic.setIsInternal(topic.isInternal() || StateTopics.isState(topic.name()))
+                .setTopicAuthorizedOperations(
                         authorization.allowedOperations(context, ResourceType.TOPIC, topic.name())));
         page.topics().addAll(refused);
         return page;

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.topic;
 
 import io.gregor.shared.text.Printable;
+import io.gregor.shared.topics.StateTopics;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -58,7 +59,7 @@ public record Topics(BrokerCalls calls) {
                             records(partitions(topic), first, end),
                             config(topic.name(), ofPlugins.getOrDefault(topic.name(), Map.of())))
                     .with("id", topic.id())
-                    .with("internal", Topic.isInternal(topic.name()));
+                    .with("internal", Topic.isInternal(topic.name()) || StateTopics.isState(topic.name()));
         }
         return calls.withNotes(table);
     }
