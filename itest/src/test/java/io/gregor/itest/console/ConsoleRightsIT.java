@@ -157,6 +157,7 @@ class ConsoleRightsIT {
             assertThat(List.of(
                             alice.change("transform:unset", "cards", "hidden"),
                             alice.change("contract:unset", "cards"),
+                            alice.change("contract:replay", "cards"),
                             alice.change("group:reset", "billing", "latest"),
                             as("admin").change("contract:set", "cards", "--avro", "/etc/order.avsc")))
                     .allMatch(reply -> reply.status() == 403);

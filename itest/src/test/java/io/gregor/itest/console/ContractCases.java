@@ -40,7 +40,7 @@ public class ContractCases {
     void disable() {
         operator.run("plugin:disable contracts --cluster --force");
         Waits.get(cluster.admin()
-                .deleteTopics(List.of("__gregor_state_contracts"))
+                .deleteTopics(List.of("__gregor_state_contracts", "__gregor_state_contract-replay"))
                 .all());
     }
 
@@ -109,6 +109,13 @@ public class ContractCases {
         assertThat(cluster.clients().read(partition)).containsExactly("1");
         assertThat(cluster.clients().read(new TopicPartition("gaps.dead-letters", 0)))
                 .containsOnly("-2", "-3");
+
+        operator.run("contract:set gaps --rule 'value > -3'");
+        Cluster.BROKERS.forEach(id -> soon().until(
+                        () -> cluster.shell(id, "contract:show gaps").output().contains("value > -3")));
+        assertThat(operator.run("contract:replay gaps -o json")).contains("\"sent\":1,");
+        assertThat(cluster.shell(2, "contract:replay gaps -o json").output()).contains("\"sent\":0,");
+        assertThat(cluster.clients().read(partition)).containsExactly("1", "-2");
     }
 
     private void awaitMode(String topic, String mode) {

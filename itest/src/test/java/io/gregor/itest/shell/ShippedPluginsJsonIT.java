@@ -15,17 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the shipped plugins print the JSON names that {@code docs/reference/commands.md} promises. */
 class ShippedPluginsJsonIT {
-    private static final Map<String, String> ARGUMENTS = Map.of(
-            "cluster:balance", " --dry-run",
-            "contract:set", " json --rule 'value.amount > 1' --dry-run",
-            "contract:show", " json",
-            "contract:test", " json",
-            "guardrail:set", " kept --mode observe --dry-run",
-            "guardrail:unset", " kept --dry-run",
-            "replica:rebuild", " --dry-run",
-            "node:demote", " 1 --dry-run",
-            "topic:replicas", " json 1 --dry-run",
-            "transform:set", " json cards --mask amount --dry-run");
+    private static final Map<String, String> ARGUMENTS = Map.ofEntries(
+            Map.entry("cluster:balance", " --dry-run"),
+            Map.entry("contract:set", " json --rule 'value.amount > 1' --dry-run"),
+            Map.entry("contract:replay", " letters --dry-run"),
+            Map.entry("contract:show", " json"),
+            Map.entry("contract:test", " json"),
+            Map.entry("guardrail:set", " kept --mode observe --dry-run"),
+            Map.entry("guardrail:unset", " kept --dry-run"),
+            Map.entry("replica:rebuild", " --dry-run"),
+            Map.entry("node:demote", " 1 --dry-run"),
+            Map.entry("topic:replicas", " json 1 --dry-run"),
+            Map.entry("transform:set", " json cards --mask amount --dry-run"));
 
     @Test
     void everyCommandPrintsItsDocumentedNames(@TempDir Path home) throws Exception {
@@ -36,6 +37,9 @@ class ShippedPluginsJsonIT {
             }
             shell.json("topic:create json");
             shell.json("contract:set json --rule 'value.amount > 0'");
+            shell.json("topic:create letters");
+            shell.json("contract:set letters --rule false --mode dead-letter");
+            shell.json("topic:write letters 1");
             shell.json("transform:set json cards --mask card --on write");
             shell.json("guardrail:set durable acks-all");
             shell.json("guardrail:set kept no-delete --mode refuse");

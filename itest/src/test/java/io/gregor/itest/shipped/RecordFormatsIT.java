@@ -115,6 +115,22 @@ class RecordFormatsIT {
         assertThat(readUpTo(2)).containsExactly(ROW.formatted("card", "***"), ROW.formatted("pan", "***"));
     }
 
+    @Test
+    void replayedLetterIsHashedOnceLikeARecordThatPassed() throws InterruptedException {
+        operator.run("topic:create " + topic);
+        operator.run("transform:set " + topic + " r --on write --mask card --hash");
+        operator.run("contract:set " + topic + " --rule false --mode dead-letter");
+        write("{\"card\":\"4111\"}");
+        operator.run("contract:set " + topic + " --rule 'principal == \"User:ANONYMOUS\"'");
+        write("{\"card\":\"4111\"}");
+
+        assertThat(operator.run("contract:replay " + topic + " -o json")).contains("\"sent\":1,");
+
+        readFromTheStart();
+        List<String> values = readUpTo(3);
+        assertThat(values).hasSize(2).containsOnly(values.get(0)).doesNotContain("{\"card\":\"4111\"}");
+    }
+
     private void assertAlertSeesTheBlock() throws IOException {
         String metric = "plugin_transform_records_total";
         assertThat(Path.of("../config/alerts.yml")).content().contains("(" + metric + "{result=\"blocked\"}");

@@ -69,7 +69,9 @@ final class BatchCheck {
         if (bad.isEmpty() || mode == Mode.OBSERVE) {
             return;
         }
-        if (mode == Mode.DEAD_LETTER && !records.isTransactional()) {
+        if (mode == Mode.DEAD_LETTER
+                && !records.isTransactional()
+                && !Replay.CLIENT_ID.equals(records.context().clientId())) {
             deadLetters.divert(records, bad, this::reject);
         } else {
             reject("");

@@ -34,10 +34,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -294,8 +292,8 @@ public final class ContractCommands implements CommandProvider {
         }
         Contract contract = Contract.of(ContractOptions.applied(storedTexts(topic.name()), changes));
         contracts.typed.compile(contract.reading());
-        Map<TopicPartition, Long> starts = offsets(topic, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(topic, OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = TopicOffsets.of(cluster, topic, OffsetSpec.earliest());
+        Map<TopicPartition, Long> ends = TopicOffsets.of(cluster, topic, OffsetSpec.latest());
         call.option("--last").ifPresent(last -> {
             if (!last.matches("\\d{1,18}")) {
                 throw new IllegalArgumentException("last=" + last + " must be a number");
@@ -303,21 +301,6 @@ public final class ContractCommands implements CommandProvider {
             ends.forEach((partition, end) -> starts.merge(partition, end - Long.parseLong(last), Math::max));
         });
         return new StoredRecordsCheck(contract, contracts, starts, ends).run(call, topics, topic.name());
-    }
-
-    private Map<TopicPartition, Long> offsets(ClusterMetadata.Topic topic, OffsetSpec which)
-            throws InterruptedException, ExecutionException {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        cluster.admin()
-                .listOffsets(
-                        topic.partitions().stream()
-                                .collect(Collectors.toMap(
-                                        one -> new TopicPartition(topic.name(), one.index()), one -> which)),
-                        new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
-                .all()
-                .get()
-                .forEach((partition, found) -> offsets.put(partition, found.offset()));
-        return offsets;
     }
 
     private Rows clients(Predicate<Tally.Row<Verdict>> isShown) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -30,6 +31,9 @@ record DeadLetters(Topics topics, ClusterMetadata metadata) {
     static final String HEADER = "contract.";
 
     static final String TOPIC_ID = "topic.id";
+
+    /** Tells the copies of a letter from equal records, where the producer has no sequence that would. */
+    static final String ID = "id";
 
     /** A quarter of the node's room for appends. A batch beyond that room would never get through. */
     static final long MAX_BYTES = 8 << 20;
@@ -122,6 +126,9 @@ record DeadLetters(Topics topics, ClusterMetadata metadata) {
         add.accept("producer.id", records.producerId());
         add.accept("producer.epoch", records.producerEpoch());
         add.accept("sequence", record.sequence());
+        if (records.producerId() < 0) {
+            add.accept(ID, Uuid.randomUuid());
+        }
         return letter;
     }
 
