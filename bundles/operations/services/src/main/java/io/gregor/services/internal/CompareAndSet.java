@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +53,21 @@ final class CompareAndSet {
             }
             return copy.writeIfUnchanged(key, value, id)
                     .thenApply(stored -> true)
-                    .exceptionallyCompose(
-                            fault -> Errors.maybeUnwrapException(fault) instanceof InvalidUpdateVersionException
-                                    ? again()
-                                    : CompletableFuture.failedFuture(fault));
+                    .exceptionallyCompose(fault -> refused(Errors.maybeUnwrapException(fault)));
         });
+    }
+
+    private CompletableFuture<Boolean> refused(Throwable fault) {
+        if (fault instanceof UnsupportedVersionException unsupported) {
+            // The leader before this one may have stored the record, without its response arriving.
+            return copy.catchUp().thenApply(read -> {
+                if (copy.awaitedIds.contains(id)) {
+                    throw unsupported;
+                }
+                return true;
+            });
+        }
+        return fault instanceof InvalidUpdateVersionException ? again() : CompletableFuture.failedFuture(fault);
     }
 
     private CompletableFuture<Boolean> again() {

@@ -95,6 +95,18 @@ class CompareAndSetTest {
         assertThat(result(other.compareAndSet("s", "k", "old", "new"))).isTrue();
     }
 
+    @Test
+    void writeThatTheLastLeaderHasStoredIsAWinAlsoUnderAnOlderOne() {
+        cluster.older.add(2);
+        cluster.lostResponses = 1;
+        CompletionStage<Boolean> call = other.compareAndSet("s", "k", "old", "new");
+        cluster.run(100);
+
+        cluster.moveLeader(TOPIC, 2);
+
+        assertThat(result(call)).isTrue();
+    }
+
     private static boolean isFetchOfOther(Call call) {
         return call.from() == 2 && call.request().apiKey() == ApiKeys.FETCH;
     }
