@@ -9,13 +9,15 @@ import io.gregor.internal.node.Role;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslClientAuth;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
  * Finds the listeners on which a password alone logs a user in: they offer its mechanism, check it with Kafka's own code,
- * and require no client certificate. Immutable.
+ * and require no client certificate. It reads the settings as texts, because Kafka's parser would load the classes that
+ * any listener names, and fail for all users if one is missing. Immutable.
  */
 final class PasswordListeners {
     private static final List<String> OF_PLUGINS = List.of("gregor.authenticator", "gregor.channel.layer");
@@ -36,10 +38,12 @@ final class PasswordListeners {
         }
         String prefix = name(listener).configPrefix();
         Map<String, Object> own = config.values().originalsWithPrefix(prefix);
-        Map<String, Object> settings = config.values().valuesWithPrefixOverride(prefix);
-        return settings.get(SASL_ENABLED_MECHANISMS_CONFIG) instanceof List<?> offered
+        Object enabled = own.getOrDefault(
+                SASL_ENABLED_MECHANISMS_CONFIG, config.values().getList(SASL_ENABLED_MECHANISMS_CONFIG));
+        return ConfigDef.parseType(SASL_ENABLED_MECHANISMS_CONFIG, enabled, ConfigDef.Type.LIST)
+                        instanceof List<?> offered
                 && offered.contains(mechanism)
-                && settings.get(ListenerName.saslMechanismPrefix(mechanism) + SASL_SERVER_CALLBACK_HANDLER_CLASS_CONFIG)
+                && own.get(ListenerName.saslMechanismPrefix(mechanism) + SASL_SERVER_CALLBACK_HANDLER_CLASS_CONFIG)
                         == null
                 && OF_PLUGINS.stream().noneMatch(own::containsKey)
                 && !(protocol == SecurityProtocol.SASL_SSL && requiresCertificate(own));

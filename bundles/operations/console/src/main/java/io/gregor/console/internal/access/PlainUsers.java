@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
@@ -43,8 +45,11 @@ public final class PlainUsers {
     }
 
     private static Optional<String> passwordOf(String name, ListenerName listener, NodeConfig now) {
-        Map<String, Object> settings = now.values().valuesWithPrefixOverride(listener.configPrefix());
+        String key = ListenerName.saslMechanismPrefix(PLAIN) + SaslConfigs.SASL_JAAS_CONFIG;
+        Object jaas = now.values().originalsWithPrefix(listener.configPrefix()).get(key);
         try {
+            Map<String, Object> settings =
+                    jaas == null ? Map.of() : Map.of(key, ConfigDef.parseType(key, jaas, ConfigDef.Type.PASSWORD));
             return Optional.ofNullable(JaasContext.configEntryOption(
                     JaasContext.loadServerContext(listener, PLAIN, settings).configurationEntries(),
                     "user_" + name,
