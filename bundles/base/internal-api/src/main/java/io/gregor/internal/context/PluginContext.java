@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleReference;
 
 /**
@@ -35,6 +36,7 @@ public final class PluginContext {
 
     final PluginDrivers drivers = new PluginDrivers();
     final PluginBeans beans = new PluginBeans();
+    final PluginProviders providers = new PluginProviders();
     final PluginLibraries libraries = new PluginLibraries();
 
     private final long serial = COUNT.incrementAndGet();
@@ -154,5 +156,14 @@ public final class PluginContext {
     /** Whether both are versions of one plugin, and the code of this one began to run later. */
     boolean succeeds(PluginContext other) {
         return plugin.equals(other.plugin) && serial > other.serial;
+    }
+
+    /** Whether this is another version of that plugin, and has not stopped. A plain jar has no state, so it must be newer. */
+    boolean runsBeside(PluginContext other) {
+        if (own instanceof BundleReference of) {
+            return (succeeds(other) || other.succeeds(this))
+                    && (of.getBundle().getState() & (Bundle.STARTING | Bundle.ACTIVE)) != 0;
+        }
+        return succeeds(other);
     }
 }

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.code;
 import io.gregor.internal.context.PluginBeans;
 import io.gregor.internal.context.PluginDrivers;
 import io.gregor.internal.context.PluginLibraries;
+import io.gregor.internal.context.PluginProviders;
 import java.util.Arrays;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -30,6 +31,7 @@ final class RegistryCalls {
                 switch (call.owner) {
                     case MANAGER -> ofDrivers(code, call);
                     case SERVER -> ofBeans(code, call);
+                    case "java/security/Security" -> ofProviders(code, call);
                     case "java/lang/System", "java/lang/Runtime" -> ofLibraries(code, call);
                     default -> {}
                 }
@@ -62,6 +64,14 @@ final class RegistryCalls {
         switch (call.name) {
             case "registerMBean", "unregisterMBean", "isRegistered" ->
                 code.set(call, to(PluginBeans.class, call.name, "(L" + SERVER + ";" + call.desc.substring(1)));
+            default -> {}
+        }
+    }
+
+    private static void ofProviders(InsnList code, MethodInsnNode call) {
+        switch (call.name) {
+            case "addProvider", "insertProviderAt", "removeProvider" ->
+                code.set(call, to(PluginProviders.class, call.name, call.desc));
             default -> {}
         }
     }

@@ -10,11 +10,13 @@ import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.management.InstanceAlreadyExistsException;
 import javax.management.InstanceNotFoundException;
 import javax.management.ObjectName;
@@ -100,6 +102,22 @@ class RegistryCallsTest {
         PluginBeans.giveBack(next.code()::equals);
 
         assertThat(owner()).isEqualTo("sample 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void providerOfTheVersionThatStaysIsInstalled(boolean isNextKept) throws Exception {
+        Function<String, Runnable> ofFirst = first.make(Samples.Securing.class);
+        Function<String, Runnable> ofNext = next.make(Samples.Securing.class);
+        Runnable stopFirst = ofFirst.apply(bean);
+        Runnable stopNext = ofNext.apply(bean);
+
+        (isNextKept ? stopFirst : stopNext).run();
+
+        assertThat(Security.getProvider(bean).getClass().getClassLoader()).isSameAs((isNextKept ? next : first).code());
+        (isNextKept ? stopNext : stopFirst).run();
+        assertThat(Security.getProviders())
+                .noneMatch(provider -> provider.getName().startsWith(bean));
     }
 
     @Test

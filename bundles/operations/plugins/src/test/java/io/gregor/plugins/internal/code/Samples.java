@@ -2,6 +2,8 @@ package io.gregor.plugins.internal.code;
 
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
+import java.security.Provider;
+import java.security.Security;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 import javax.management.JMException;
@@ -185,6 +188,17 @@ public final class Samples {
             } else {
                 System.loadLibrary(library);
             }
+        }
+    }
+
+    /** Adds a security provider of this name, and returns what removes it. */
+    public static final class Securing implements Function<String, Runnable> {
+        @Override
+        public Runnable apply(String name) {
+            Security.addProvider(new Provider(name, "1", "") {
+                private static final long serialVersionUID = 1;
+            });
+            return () -> Security.removeProvider(name);
         }
     }
 }
