@@ -122,7 +122,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         this.atStart = config;
         this.published = new PublishedListeners(handover, role);
         this.socketServer = new SocketServer(role, inherited.orElse(config), faults, metrics, security, published);
-        this.transport = socketServer.transport();
+        this.transport = socketServer.transport().publishingTo(handover.events());
         this.dynamic = socketServer.settings(inherited, () -> {
             hasDynamicValues = true;
             advance(false);

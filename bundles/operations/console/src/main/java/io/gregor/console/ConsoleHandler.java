@@ -4,6 +4,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.gregor.console.internal.web.Backend;
 import io.gregor.console.internal.web.Routes;
+import io.gregor.internal.events.NodeEvents;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.http.HttpListeners;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.shell.Commands;
@@ -26,6 +28,7 @@ public final class ConsoleHandler implements HttpHandler {
     private final Readiness readiness;
     private final ConsoleUsers users;
     private final FlowRecorder flows;
+    private final NodeEvents events;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Commands commands;
@@ -36,7 +39,11 @@ public final class ConsoleHandler implements HttpHandler {
     /** Called by Declarative Services. */
     @Activate
     public ConsoleHandler(
-            @Reference Readiness readiness, @Reference ConsoleUsers users, @Reference FlowRecorder flows) {
+            @Reference Readiness readiness,
+            @Reference ConsoleUsers users,
+            @Reference FlowRecorder flows,
+            @Reference Handover handover) {
+        this.events = handover.events();
         this.readiness = readiness;
         this.users = users;
         this.flows = flows;
@@ -55,6 +62,7 @@ public final class ConsoleHandler implements HttpHandler {
                 users,
                 flows::flow,
                 () -> Optional.ofNullable(commands),
-                () -> Optional.ofNullable(plugins)));
+                () -> Optional.ofNullable(plugins),
+                events));
     }
 }

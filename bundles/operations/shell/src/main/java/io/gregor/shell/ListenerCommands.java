@@ -11,6 +11,7 @@ import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +56,9 @@ public final class ListenerCommands implements CommandSet {
                                 row.connections())
                         .with("host", row.host())
                         .with("port", row.port())));
-        return table;
+        List<String> problems = new ArrayList<>();
+        ByRole.sorted(transports).forEach((role, transport) -> problems.addAll(transport.problems()));
+        return table.withNotesBelow(problems);
     }
 
     @Command(

@@ -48,6 +48,7 @@ final class SecuredListeners {
                 try {
                     rules.check(security, security.listener().equals(config.interBrokerListener()))
                             .ifPresent(result -> findings.fine(subject + ": " + result));
+                    rules.unchecked(security).forEach(part -> findings.unchecked(subject + ": " + part, ""));
                 } catch (KafkaException refusal) {
                     refusals.add(findings.reason(refusal));
                 }

@@ -1,5 +1,6 @@
 package io.gregor.api.security;
 
+import java.util.List;
 import org.apache.kafka.common.network.Authenticator;
 import org.apache.kafka.common.network.TransportLayer;
 import org.osgi.annotation.versioning.ConsumerType;
@@ -18,6 +19,18 @@ public interface ListenerAuthenticator {
      *     {@link Authenticator#complete} is true
      */
     Authenticator open(TransportLayer layer, SecuredConnection connection);
+
+    /**
+     * Says why some clients cannot log in at present, for example because no plugin offers their mechanism.
+     * {@code listener:list} shows it, and the node refuses a change of settings that adds a problem.
+     *
+     * <p>Called on any thread. Must not block.
+     *
+     * @return one line for each problem, with the way out; the same text while the problem lasts
+     */
+    default List<String> problems() {
+        return List.of();
+    }
 
     /**
      * Releases the resources held for the listener. Called once, on any thread, after the listener has stopped using

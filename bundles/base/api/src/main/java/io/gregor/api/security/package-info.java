@@ -1,9 +1,10 @@
 /**
  * The extension points for a listener's security. A channel layer (plain, TLS) carries the bytes. An authenticator
- * (none, SASL) on top of it identifies the client. A security protocol combines one of each.
+ * (none, SASL) on top of it identifies the client. A security protocol combines one of each. A
+ * {@link io.gregor.api.security.SaslMechanism} adds a way to log in to the SASL authenticator.
  */
 @Export
-@Version("2.1.0")
+@Version("2.2.0")
 @NullMarked
 package io.gregor.api.security;
 

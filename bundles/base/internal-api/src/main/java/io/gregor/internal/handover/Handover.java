@@ -1,6 +1,7 @@
 package io.gregor.internal.handover;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.Role;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ public final class Handover {
     private final Map<String, Left> left = new LinkedHashMap<>();
 
     private final Map<String, LastingServices> services = new ConcurrentHashMap<>();
+    private final NodeEvents events = new NodeEvents();
     private final BooleanSupplier isNodeRunning;
     private final BundleContext lasting;
     private volatile @Nullable UpdateInProgress update;
@@ -56,6 +58,11 @@ public final class Handover {
     /** The services that stay registered for this owner. Each of its versions gets the same object. */
     public LastingServices services(String owner) {
         return services.computeIfAbsent(owner, name -> new LastingServices(lasting));
+    }
+
+    /** The events that wait for plugins. They outlive the bundles that publish and deliver them. */
+    public NodeEvents events() {
+        return events;
     }
 
     /** A context that stays valid when the caller's bundle stops. */

@@ -1,6 +1,7 @@
 package io.gregor.internal.security;
 
 import io.gregor.api.security.ListenerSecurity;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,4 +16,9 @@ public interface ListenerCheck {
      * @throws org.apache.kafka.common.config.ConfigException with the refusal of a start
      */
     Optional<String> check(ListenerSecurity security, boolean isInterBroker);
+
+    /** Returns what the listener needs from a plugin, and what therefore only a running node can check. */
+    default List<String> unchecked(ListenerSecurity security) {
+        return List.of();
+    }
 }

@@ -9,4 +9,14 @@ import org.apache.kafka.common.security.authenticator.SaslServerAuthenticator;
 public interface SaslAuthentication {
     /** The wrapped authenticator. */
     SaslServerAuthenticator kafkaAuthenticator();
+
+    /** The mechanism that the client has chosen; empty before its handshake. */
+    default String mechanism() {
+        return "";
+    }
+
+    /** The name under which the client tries to log in; empty if it is not known. */
+    default String claimedUser() {
+        return "";
+    }
 }

@@ -53,6 +53,11 @@ public interface TransportView {
     /** All listeners, in the order of the configuration. */
     List<ListenerRow> listeners();
 
+    /** Why some clients of the listeners cannot log in, one line for each problem. */
+    default List<String> problems() {
+        return List.of();
+    }
+
     /** All processors, by id. */
     List<ProcessorRow> processors();
 

@@ -2,8 +2,10 @@ package io.gregor.security.sasl.internal;
 
 import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
+import io.gregor.api.security.SaslMechanism;
 import io.gregor.api.security.SecuredConnection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
@@ -54,14 +56,23 @@ public final class ListenerSasl implements ListenerAuthenticator {
 
     @Override
     public Authenticator open(TransportLayer layer, SecuredConnection connection) {
+        LoginAttempt attempt = new LoginAttempt(
+                mechanisms, new SaslMechanism.Client(security.listener().value(), connection.clientAddress()));
         return new SaslConnection(
                 connection,
+                attempt,
                 layer,
                 maxFrameBytes,
                 buffering -> newKafkaAuthenticator(
                         buffering,
                         connection,
+                        attempt,
                         ConnectionPrincipals.settings(authenticatorSettings, layer, connection)));
+    }
+
+    @Override
+    public List<String> problems() {
+        return mechanisms.problems();
     }
 
     @Override
@@ -70,10 +81,10 @@ public final class ListenerSasl implements ListenerAuthenticator {
     }
 
     private SaslServerAuthenticator newKafkaAuthenticator(
-            TransportLayer buffering, SecuredConnection connection, Map<String, ?> settings) {
+            TransportLayer buffering, SecuredConnection connection, LoginAttempt attempt, Map<String, ?> settings) {
         return new SaslServerAuthenticator(
                 settings,
-                mechanisms.handlers(),
+                attempt,
                 connection.id(),
                 mechanisms.subjects(),
                 mechanisms.kerberosNames(),

@@ -1,9 +1,16 @@
 package io.gregor.security.sasl.internal;
 
 import io.gregor.api.security.ListenerSecurity;
+import io.gregor.internal.security.HandlerProvider;
+import java.security.Provider;
+import java.security.Security;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginException;
 import org.apache.kafka.common.config.ConfigException;
@@ -35,14 +42,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Mechanisms implements AutoCloseable {
     private final SaslSettings settings;
+    private final MechanismServices services;
+    private final List<String> ofPlugins;
+    private final Set<String> namingUsers = new HashSet<>();
     private final Map<String, AuthenticateCallbackHandler> handlers = new LinkedHashMap<>();
     private final Map<String, LoginManager> logins = new LinkedHashMap<>();
     private final Map<String, Subject> subjects = new LinkedHashMap<>();
     private final Map<String, Long> maxReauthenticationMs = new LinkedHashMap<>();
     private final @Nullable KerberosShortNamer kerberosNames;
 
-    private Mechanisms(SaslSettings settings, CredentialProvider credentials) {
+    private Mechanisms(SaslSettings settings, CredentialProvider credentials, MechanismServices services) {
         this.settings = settings;
+        this.services = services;
+        this.ofPlugins = settings.ofPlugins();
         Map<String, JaasContext> contexts = settings.contexts();
         boolean isReady = false;
         try {
@@ -50,7 +62,7 @@ public final class Mechanisms implements AutoCloseable {
             contexts.forEach((mechanism, context) -> addHandler(mechanism, context, credentials));
             Class<? extends Login> login = login(contexts);
             contexts.forEach((mechanism, context) -> addLogin(mechanism, context, login));
-            contexts.keySet().forEach(settings::checkOffered);
+            settings.enabled().forEach(this::finish);
             isReady = true;
         } finally {
             if (!isReady) {
@@ -64,8 +76,61 @@ public final class Mechanisms implements AutoCloseable {
      *
      * @throws ConfigException if the settings of a mechanism are invalid
      */
-    public static Mechanisms of(ListenerSecurity security, CredentialProvider credentials) {
-        return new Mechanisms(new SaslSettings(security), credentials);
+    public static Mechanisms of(ListenerSecurity security, CredentialProvider credentials, MechanismServices services) {
+        return new Mechanisms(new SaslSettings(security), credentials, services);
+    }
+
+    /** A plugin's service may come later, so its mechanism is not checked here; see {@link #problems}. */
+    private void finish(String mechanism) {
+        if (ofPlugins.contains(mechanism)) {
+            // Kafka's authenticator demands both, although a plugin's service uses neither.
+            handlers.putIfAbsent(mechanism, new SaslServerCallbackHandler());
+            subjects.putIfAbsent(mechanism, new Subject());
+        } else {
+            settings.checkOffered(mechanism);
+        }
+        Long limitMs = settings.maxReauthenticationMs(mechanism);
+        if (limitMs != null) {
+            maxReauthenticationMs.put(mechanism, limitMs);
+        }
+        if ((mechanism.equals(PlainSaslServer.PLAIN_MECHANISM) || ScramMechanism.isScram(mechanism))
+                && providers(mechanism).stream()
+                        .allMatch(one -> one.getClass().getName().startsWith("org.apache.kafka."))) {
+            namingUsers.add(mechanism);
+        }
+    }
+
+    private static List<Provider> providers(String mechanism) {
+        return Stream.of(Security.getProviders())
+                .filter(one ->
+                        !(one instanceof HandlerProvider) && one.getService("SaslServerFactory", mechanism) != null)
+                .toList();
+    }
+
+    /** A line for each enabled mechanism with which nobody can log in at present. */
+    List<String> problems() {
+        return settings.enabled().stream()
+                .filter(mechanism -> isServedByPlugin(mechanism)
+                        ? services.serving(mechanism).isEmpty()
+                        : providers(mechanism).isEmpty())
+                .map(settings::notOffered)
+                .toList();
+    }
+
+    /** With a JAAS file, a provider serves the mechanism while no plugin's service does. */
+    boolean isServedByPlugin(String mechanism) {
+        return ofPlugins.contains(mechanism)
+                && (!logins.containsKey(mechanism)
+                        || services.serving(mechanism).isPresent());
+    }
+
+    /** Whether Kafka's own server passes the user's name to the handler. Another server may cast its handler. */
+    boolean namesUserInCallback(String mechanism) {
+        return namingUsers.contains(mechanism);
+    }
+
+    MechanismServices services() {
+        return services;
     }
 
     Map<String, AuthenticateCallbackHandler> handlers() {
@@ -97,10 +162,6 @@ public final class Mechanisms implements AutoCloseable {
             handler.configure(settings.all(), mechanism, context.configurationEntries());
         } catch (RuntimeException | LinkageError e) {
             throw settings.cannot(mechanism, what, e);
-        }
-        Long limitMs = settings.maxReauthenticationMs(mechanism);
-        if (limitMs != null) {
-            maxReauthenticationMs.put(mechanism, limitMs);
         }
     }
 

@@ -2,6 +2,7 @@ package io.gregor.security.sasl.internal;
 
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.security.ListenerCheck;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -13,8 +14,7 @@ import org.apache.kafka.common.utils.Utils;
 public final class SaslCheck implements ListenerCheck {
     @Override
     public Optional<String> check(ListenerSecurity security, boolean isInterBroker) {
-        if (security.protocol() != SecurityProtocol.SASL_PLAINTEXT
-                && security.protocol() != SecurityProtocol.SASL_SSL) {
+        if (!isSasl(security)) {
             return Optional.empty();
         }
         SaslSettings settings = new SaslSettings(security);
@@ -22,11 +22,29 @@ public final class SaslCheck implements ListenerCheck {
         contexts.forEach((mechanism, context) -> loadModules(settings, mechanism, context));
         for (String mechanism : contexts.keySet()) {
             // A plugin's callback handler may register the provider when it is configured.
-            if (settings.handlerClass(mechanism) == null) {
+            if (settings.handlerClass(mechanism) == null
+                    && !settings.ofPlugins().contains(mechanism)) {
                 settings.checkOffered(mechanism);
             }
         }
-        return Optional.of("SASL with " + String.join(", ", contexts.keySet()) + "; no login was tried");
+        return Optional.of("SASL with " + String.join(", ", settings.enabled()) + "; no login was tried");
+    }
+
+    @Override
+    public List<String> unchecked(ListenerSecurity security) {
+        if (!isSasl(security)) {
+            return List.of();
+        }
+        SaslSettings settings = new SaslSettings(security);
+        return settings.ofPlugins().stream()
+                .filter(mechanism -> !settings.ofProviders().contains(mechanism))
+                .map(mechanism -> "whether a plugin offers the SASL mechanism " + mechanism)
+                .toList();
+    }
+
+    private static boolean isSasl(ListenerSecurity security) {
+        return security.protocol() == SecurityProtocol.SASL_PLAINTEXT
+                || security.protocol() == SecurityProtocol.SASL_SSL;
     }
 
     /** A login module registers its SASL provider when it is loaded. */

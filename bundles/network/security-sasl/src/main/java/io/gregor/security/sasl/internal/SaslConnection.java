@@ -3,6 +3,7 @@ package io.gregor.security.sasl.internal;
 import io.gregor.api.security.SecuredConnection;
 import io.gregor.internal.security.SaslAuthentication;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.errors.ApiException;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SaslConnection implements Authenticator, SaslAuthentication {
     private final SecuredConnection connection;
+    private final LoginAttempt attempt;
     private final TransportLayer layer;
     private final BufferingTransportLayer buffering;
     private final SaslFrameReader frames;
@@ -48,7 +50,13 @@ final class SaslConnection implements Authenticator, SaslAuthentication {
         SaslServerAuthenticator above(TransportLayer layer);
     }
 
-    SaslConnection(SecuredConnection connection, TransportLayer layer, int maxFrameBytes, Factory factory) {
+    SaslConnection(
+            SecuredConnection connection,
+            LoginAttempt attempt,
+            TransportLayer layer,
+            int maxFrameBytes,
+            Factory factory) {
+        this.attempt = attempt;
         this.connection = connection;
         this.layer = layer;
         this.buffering = new BufferingTransportLayer(layer);
@@ -59,6 +67,16 @@ final class SaslConnection implements Authenticator, SaslAuthentication {
     @Override
     public SaslServerAuthenticator kafkaAuthenticator() {
         return kafkas;
+    }
+
+    @Override
+    public String mechanism() {
+        return attempt.mechanism();
+    }
+
+    @Override
+    public String claimedUser() {
+        return attempt.claimedUser();
     }
 
     @Override
@@ -117,6 +135,9 @@ final class SaslConnection implements Authenticator, SaslAuthentication {
         }
         if (fault instanceof IOException broken) {
             throw broken;
+        }
+        if (fault instanceof UncheckedIOException undecided && undecided.getCause() != null) {
+            throw undecided.getCause();
         }
         if (fault instanceof Error error) {
             throw error;

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The SASL settings of one listener. Error messages name the full key and never contain a secret. Immutable. */
 final class SaslSettings {
-    private static final List<String> BUILT_IN =
-            List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI");
+    static final List<String> BUILT_IN = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI");
 
     /** Text that Kafka quotes from a JAAS configuration may be part of an unquoted password. */
     private static final Pattern QUOTED = Pattern.compile("'[^']*'");
+
+    private static final Pattern MECHANISM = Pattern.compile("[A-Z0-9_-]+");
 
     private final ListenerSecurity security;
 
@@ -39,24 +40,60 @@ final class SaslSettings {
         return security.settings();
     }
 
-    /** The JAAS context of each enabled mechanism, in the order of {@code sasl.enabled.mechanisms}. */
-    Map<String, JaasContext> contexts() {
+    /** Whether a plugin's service may have this name. A misspelling of one of Kafka's names stays an error. */
+    static boolean isForPlugins(String mechanism) {
+        return MECHANISM.matcher(mechanism).matches()
+                && BUILT_IN.stream().map(SaslSettings::letters).noneMatch(letters(mechanism)::equals);
+    }
+
+    private static String letters(String mechanism) {
+        return mechanism.replace("-", "").replace("_", "");
+    }
+
+    /** The enabled mechanisms that a plugin's service can serve. One with a JAAS key or a handler needs a provider. */
+    List<String> ofPlugins() {
+        return enabled().stream()
+                .filter(mechanism -> isForPlugins(mechanism)
+                        && own(mechanism, SaslConfigs.SASL_JAAS_CONFIG) == null
+                        && handlerClass(mechanism) == null)
+                .toList();
+    }
+
+    /** {@code sasl.enabled.mechanisms}. */
+    List<String> enabled() {
         Object named = all().get(BrokerSecurityConfigs.SASL_ENABLED_MECHANISMS_CONFIG);
         List<?> mechanisms =
                 named instanceof List<?> list ? list : BrokerSecurityConfigs.DEFAULT_SASL_ENABLED_MECHANISMS;
         if (mechanisms.isEmpty()) {
             throw wrong("", "names no mechanism", "name some of " + BUILT_IN);
         }
+        return mechanisms.stream().map(Object::toString).toList();
+    }
+
+    /**
+     * The JAAS context of each enabled mechanism, in the order of {@code sasl.enabled.mechanisms}. One that a plugin can
+     * serve has a context only if the JAAS file has a section for the listener, whose module may register a provider.
+     */
+    Map<String, JaasContext> contexts() {
         Map<String, JaasContext> contexts = new LinkedHashMap<>();
-        mechanisms.forEach(mechanism -> contexts.put(mechanism.toString(), context(mechanism.toString())));
+        List<String> optional = ofPlugins();
+        for (String mechanism : enabled()) {
+            JaasContext context = context(mechanism, optional.contains(mechanism));
+            if (context != null) {
+                contexts.put(mechanism, context);
+            }
+        }
         return Collections.unmodifiableMap(contexts);
     }
 
-    private JaasContext context(String mechanism) {
+    private @Nullable JaasContext context(String mechanism, boolean isOptional) {
         String key = key(mechanism, SaslConfigs.SASL_JAAS_CONFIG);
         try {
             return JaasContext.loadServerContext(security.listener(), mechanism, all());
         } catch (IllegalArgumentException e) {
+            if (isOptional) {
+                return null;
+            }
             String known = BUILT_IN.contains(mechanism) ? "" : "; Kafka itself knows " + BUILT_IN;
             if (own(mechanism, SaslConfigs.SASL_JAAS_CONFIG) != null) {
                 throw new ConfigException(key + "=[hidden] is wrong: " + rootMessage(e)
@@ -106,17 +143,32 @@ final class SaslSettings {
             // The users are in the metadata, so a KafkaServer section that has only other modules is enough.
             ScramSaslServerProvider.initialize();
         }
-        TreeSet<String> offered = new TreeSet<>();
-        for (SaslServerFactory factory : Collections.list(Sasl.getSaslServerFactories())) {
-            Collections.addAll(offered, factory.getMechanismNames(all()));
-        }
+        TreeSet<String> offered = ofProviders();
         if (!offered.contains(mechanism)) {
             throw wrong(
                     mechanism,
                     "no SASL provider offers " + mechanism,
                     "name some of " + offered + ", or have the login module of "
-                            + key(mechanism, SaslConfigs.SASL_JAAS_CONFIG) + " register a provider for it");
+                            + key(mechanism, SaslConfigs.SASL_JAAS_CONFIG)
+                            + " register a provider for it; a plugin's SaslMechanism"
+                            + " needs neither that key nor a callback handler");
         }
+    }
+
+    /** The mechanisms of the JVM's security providers. */
+    TreeSet<String> ofProviders() {
+        TreeSet<String> offered = new TreeSet<>();
+        for (SaslServerFactory factory : Collections.list(Sasl.getSaslServerFactories())) {
+            Collections.addAll(offered, factory.getMechanismNames(all()));
+        }
+        return offered;
+    }
+
+    /** The problem of a mechanism that is enabled and has no implementation. */
+    String notOffered(String mechanism) {
+        return BrokerSecurityConfigs.SASL_ENABLED_MECHANISMS_CONFIG + "=" + mechanism + " (listener="
+                + security.listener().value() + "): no plugin offers " + mechanism + ", and Kafka itself knows "
+                + BUILT_IN + "; deploy its plugin, or take " + mechanism + " out";
     }
 
     /** The error for a mechanism that failed to initialize. */

@@ -51,9 +51,19 @@ class MechanismsTest {
 
     @Test
     void listsTheKnownMechanismsForAnUnknownOne() {
-        assertRefused(settings(List.of("PLAN")))
-                .hasMessageContaining("sasl.enabled.mechanisms=PLAN (listener=EXT)")
+        assertRefused(settings(List.of("SCRAM-SHA256")))
+                .hasMessageContaining("sasl.enabled.mechanisms=SCRAM-SHA256 (listener=EXT)")
                 .hasMessageContaining("Kafka itself knows [PLAIN, SCRAM-SHA-256");
+    }
+
+    @Test
+    void mechanismWhosePluginMayComeLaterIsAProblemAndNoRefusal() {
+        try (Mechanisms made = TestListener.mechanisms(settings(List.of("PLAIN", "TICKET")))) {
+            assertThat(made.problems())
+                    .singleElement()
+                    .asString()
+                    .contains("(listener=EXT): no plugin offers TICKET", "Kafka itself knows [PLAIN, SCRAM-SHA-256");
+        }
     }
 
     @Test

@@ -38,7 +38,7 @@ final class TestListener {
     }
 
     static Mechanisms mechanisms(Map<String, Object> settings) {
-        return Mechanisms.of(security(settings), credentials());
+        return Mechanisms.of(security(settings), credentials(), new MechanismServices());
     }
 
     private static ListenerSecurity security(Map<String, Object> settings) {

@@ -167,6 +167,7 @@ final class ChannelDriver {
             refused.add(connection, nowNs);
         } else if (connection.channel().isReady()) {
             counters.authenticated(connection.channel(), nowNs);
+            connections.noteLogin(connection);
             reader.read(connection);
         } else {
             reader.resumeIfBuffered(connection);

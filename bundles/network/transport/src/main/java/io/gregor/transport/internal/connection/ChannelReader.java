@@ -253,6 +253,9 @@ final class ChannelReader {
                 .reauthenticate(handshake, connection.owner().channels(), nowNs)) {
             refused.add(connection, time.nanoseconds());
         } else {
+            if (connection.channel().isReady()) {
+                connections.noteLogin(connection);
+            }
             connections.watch(connection, nowNs);
             resumeIfBuffered(connection);
         }

@@ -121,6 +121,14 @@ public final class ConnectionSet {
         counters.authenticationFailed(connection.channel(), transport.time().nanoseconds());
     }
 
+    void noteLogin(ClientConnection connection) {
+        LoginEvents.accepted(transport, connection);
+    }
+
+    void noteFault(ClientConnection connection, Throwable fault) {
+        LoginEvents.broken(transport, connection, fault);
+    }
+
     /** Logs a failure caused by an unauthenticated client, rate-limited. A plain disconnect is not logged. */
     void logUnauthenticatedFailure(ClientConnection connection, Throwable fault) {
         Throwable reason =

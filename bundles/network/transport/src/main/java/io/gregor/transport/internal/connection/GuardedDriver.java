@@ -141,6 +141,7 @@ final class GuardedDriver {
         if (fault instanceof AuthenticationException) {
             connections.noteFailedAuthentication(connection);
         }
+        connections.noteFault(connection, fault);
         boolean isUnauthenticated = !connection.channel().wasAuthenticated() && !(fault instanceof Error);
         if (isUnauthenticated) {
             connections.logUnauthenticatedFailure(connection, fault);

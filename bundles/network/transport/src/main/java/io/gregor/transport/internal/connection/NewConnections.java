@@ -93,7 +93,11 @@ final class NewConnections {
             }
             try {
                 long nowNs = transport.time().nanoseconds();
-                connections.add(open(accepted, nowNs), nowNs);
+                ClientConnection connection = open(accepted, nowNs);
+                connections.add(connection, nowNs);
+                if (connection.channel().isReady() && connection.channel().hasAuthenticator()) {
+                    connections.noteLogin(connection); // a plugin's authenticator may need no bytes
+                }
                 counters.created.add(1, nowNs);
                 transport.excess().closeIfOver(); // the limit may have been lowered while it waited
             } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.dispatch.ApiVersionsResponses;
+import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
@@ -48,6 +49,7 @@ public final class TransportContext {
     private final Map<ListenerName, HandshakeExecutor> handshakeExecutors = new ConcurrentHashMap<>();
     private final AtomicBoolean hasMetrics = new AtomicBoolean(true);
     private volatile TransportSettings settings;
+    private volatile NodeEvents events = new NodeEvents();
 
     /**
      * The limits that protect a role from overload. Immutable.
@@ -94,6 +96,16 @@ public final class TransportContext {
     /** Replaces the settings. Reconfiguration thread. */
     public void settings(TransportSettings next) {
         settings = next;
+    }
+
+    /** Sets where logins are published, and returns this context. Call it before a listener opens. */
+    public TransportContext publishingTo(NodeEvents ofNode) {
+        events = ofNode;
+        return this;
+    }
+
+    NodeEvents events() {
+        return events;
     }
 
     public Time time() {

@@ -181,7 +181,7 @@ final class DynamicListenerConfig implements NodeReconfigurable {
 
     private ListenerChannels channels(Listener.@Nullable Setup before, Listener.Setup setup, ConfigChange change) {
         try {
-            return channels(setup);
+            return LoginProblems.checked(before, channels(setup), change.isReplay(), socketServer.isOpen());
         } catch (RuntimeException | LinkageError fault) {
             if (!change.isReplay() || !AwaitedSecurity.isNeeded(before, setup)) {
                 throw fault;

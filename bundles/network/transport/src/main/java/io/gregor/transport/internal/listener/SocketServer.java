@@ -214,6 +214,7 @@ public final class SocketServer {
             // All ports listen first, so a client that has a response from one can connect to the others.
             ports().forEach(ListeningSocket::listen);
             listeners.forEach(this::open); // openNew opens listeners that are added from now on
+            listeners.forEach(listener -> LoginProblems.warn(LoginProblems.of(listener.setup())));
         } catch (CannotBindException e) {
             refuse(String.valueOf(e.getMessage()));
         }

@@ -32,6 +32,14 @@ final class SocketServerView implements TransportView {
     }
 
     @Override
+    public List<String> problems() {
+        return listeners.get().stream()
+                .filter(Listener::isLive)
+                .flatMap(listener -> LoginProblems.of(listener.setup()).stream())
+                .toList();
+    }
+
+    @Override
     public List<ProcessorRow> processors() {
         return all().sorted(Comparator.comparingInt(Processor::id))
                 .map(SocketServerView::row)

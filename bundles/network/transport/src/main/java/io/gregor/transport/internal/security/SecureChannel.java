@@ -1,8 +1,10 @@
 package io.gregor.transport.internal.security;
 
+import io.gregor.api.security.Authenticators;
 import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.RefCounted;
+import io.gregor.internal.security.SaslAuthentication;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -13,9 +15,11 @@ import org.apache.kafka.common.network.Authenticator;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.ReauthenticationContext;
+import org.apache.kafka.common.network.SslTransportLayer;
 import org.apache.kafka.common.network.TransportLayer;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,6 +155,42 @@ public final class SecureChannel {
         }
         Throwable cause = why.getCause();
         return why.getMessage() + (cause == null ? "" : ": " + cause.getMessage());
+    }
+
+    /** What a refused client is told. Unlike {@link #refusalReason}, it has no cause, which may quote a secret. */
+    public String refusalMessage() {
+        AuthenticationException why = refusal;
+        return why == null ? "" : String.valueOf(why.getMessage());
+    }
+
+    /** Whether an authenticator checks the client, and not only the channel layer. */
+    public boolean hasAuthenticator() {
+        return !channels.parts().authenticatorName().equals(Authenticators.NONE);
+    }
+
+    /** How the client logs in: its SASL mechanism, a plugin's authenticator, or else the listener's protocol. */
+    public String mechanism() {
+        if (isRefusedByLayer || !hasAuthenticator()) {
+            return layer instanceof SslTransportLayer
+                    ? SecurityProtocol.SSL.name
+                    : channels.security().protocol().name;
+        }
+        return authenticator instanceof SaslAuthentication sasl
+                ? sasl.mechanism()
+                : channels.parts().authenticatorName();
+    }
+
+    public boolean hasChosenSaslMechanism() {
+        return authenticator instanceof SaslAuthentication sasl
+                && !sasl.mechanism().isEmpty();
+    }
+
+    /** Who the client claims to be, or else who it was before a re-authentication; empty if neither is known. */
+    public String claimedPrincipalName() {
+        return authenticator instanceof SaslAuthentication sasl
+                        && !sasl.claimedUser().isEmpty()
+                ? KafkaPrincipal.USER_TYPE + ":" + sasl.claimedUser()
+                : principalName();
     }
 
     public ChannelMetadataRegistry metadata() {

@@ -2,6 +2,7 @@ package io.gregor.console.internal.web;
 
 import io.gregor.console.internal.access.Users;
 import io.gregor.console.internal.flow.Flow;
+import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.shell.Commands;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param flows the flow of a role, with the points after a time
  * @param commands empty while the shell's bundle does not run
  * @param plugins likewise
+ * @param events gets logins and changes, for plugins
  */
 public record Backend(
         Supplier<NodeConfig> config,
@@ -24,4 +26,5 @@ public record Backend(
         Users users,
         BiFunction<String, Long, Optional<Flow>> flows,
         Supplier<Optional<Commands>> commands,
-        Supplier<Optional<PluginRoutes>> plugins) {}
+        Supplier<Optional<PluginRoutes>> plugins,
+        NodeEvents events) {}

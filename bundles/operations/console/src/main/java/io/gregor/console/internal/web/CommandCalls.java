@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.Errors;
 
 /** Runs a shell command for a user who may, and returns the part of its JSON that they may see. Shared: the threads of the HTTP server. */
 final class CommandCalls {
@@ -39,11 +37,13 @@ final class CommandCalls {
 
     private final Supplier<Optional<Commands>> commands;
     private final Users users;
+    private final Audit audit;
 
     /** What a command has printed, and its notes, such as which node did not answer. */
     record Reply(Object result, List<String> notes) {}
 
-    CommandCalls(Supplier<Optional<Commands>> commands, Users users) {
+    CommandCalls(Supplier<Optional<Commands>> commands, Users users, Audit audit) {
+        this.audit = audit;
         this.commands = commands;
         this.users = users;
     }
@@ -56,26 +56,10 @@ final class CommandCalls {
                     ? largeTable(command, arguments, rights)
                     : visible(execute(command, arguments, rights), rights);
         }
-        return audited(command, call, rights, arguments -> {
+        return audit.change(command, PublicWords.of(command), call, rights, arguments -> {
             check(command, arguments, rights);
             return all(execute(command, arguments, rights));
         });
-    }
-
-    /** Makes a change with the arguments of the body, and writes its outcome to the audit log. */
-    static Reply audited(AllowedCommand command, Call call, Rights rights, Function<List<String>, Reply> change)
-            throws IOException {
-        Errors outcome = Errors.INVALID_REQUEST;
-        try {
-            Reply reply = change.apply(arguments(call.body()));
-            outcome = Errors.NONE;
-            return reply;
-        } catch (Refusal refusal) {
-            outcome = refusal.status() == Refusal.FORBIDDEN ? Errors.CLUSTER_AUTHORIZATION_FAILED : outcome;
-            throw refusal;
-        } finally {
-            Audit.write(call, rights.user().who(), command.name(), outcome);
-        }
     }
 
     private Reply largeTable(AllowedCommand command, List<String> arguments, Rights rights) throws IOException {
@@ -102,7 +86,7 @@ final class CommandCalls {
         }
     }
 
-    private static List<String> arguments(JsonNode body) {
+    static List<String> arguments(JsonNode body) {
         JsonNode given = body.path("arguments");
         if (!(given.isArray() || given.isMissingNode()) || !given.valueStream().allMatch(JsonNode::isTextual)) {
             throw new Refusal(Refusal.MALFORMED, "arguments must be an array of texts");

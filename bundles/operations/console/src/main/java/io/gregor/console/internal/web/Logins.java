@@ -32,8 +32,10 @@ final class Logins {
     private final Supplier<NodeConfig> config;
     private final Supplier<Guards> guards;
     private final PluginCalls plugins;
+    private final Audit audit;
 
-    Logins(Backend backend, Supplier<Guards> guards, PluginCalls plugins) {
+    Logins(Backend backend, Supplier<Guards> guards, PluginCalls plugins, Audit audit) {
+        this.audit = audit;
         this.plugins = plugins;
         this.users = backend.users();
         this.config = backend.config();
@@ -44,8 +46,8 @@ final class Logins {
     Object begin(Call call) throws IOException {
         guards.get().checkTakesSecrets(call.isPrivate());
         JsonNode body = call.body();
-        User user = body.has("token") ? byToken(text(body, "token")) : byPassword(call, body);
-        Audit.write(call, user.who(), "login", Errors.NONE);
+        User user = body.has("token") ? byToken(call, text(body, "token")) : byPassword(call, body);
+        audit.login(call, user.who(), body.has("token") ? Audit.TOKEN : Audit.PASSWORD);
         return describe(users.rights(user, call.address()))
                 .put("key", users.sessions().open(user));
     }
@@ -71,11 +73,16 @@ final class Logins {
         return users.rights(user.get(), call.address());
     }
 
-    private User byToken(String token) {
+    private User byToken(Call call, String token) {
         return users.sessions()
                 .redeem(token)
-                .orElseThrow(() -> new Refusal(
-                        Refusal.NOT_LOGGED_IN, "this token is used up or too old: gregor console prints a new one"));
+                .orElseThrow(() -> audit.refusedLogin(
+                        call,
+                        "",
+                        Audit.TOKEN,
+                        new Refusal(
+                                Refusal.NOT_LOGGED_IN,
+                                "this token is used up or too old: gregor console prints a new one")));
     }
 
     private User byPassword(Call call, JsonNode body) {
@@ -88,12 +95,20 @@ final class Logins {
         }
         if (!attempts.begin(call.address(), name)) {
             call.setHeader("Retry-After", String.valueOf(LoginAttempts.WINDOW.toSeconds()));
-            throw new Refusal(Refusal.TOO_MANY, "too many wrong passwords: try again in a minute");
+            throw audit.refusedLogin(
+                    call,
+                    "User:" + name,
+                    Audit.PASSWORD,
+                    new Refusal(Refusal.TOO_MANY, "too many wrong passwords: try again in a minute"));
         }
         Optional<User> user = users.check(name, password);
         if (user.isEmpty()) {
-            Audit.write(call, "User:" + name, "login", Errors.SASL_AUTHENTICATION_FAILED);
-            throw new Refusal(Refusal.NOT_LOGGED_IN, "wrong user name or password");
+            Audit.write(call, "User:" + name, "login", List.of(), Errors.SASL_AUTHENTICATION_FAILED);
+            throw audit.refusedLogin(
+                    call,
+                    "User:" + name,
+                    Audit.PASSWORD,
+                    new Refusal(Refusal.NOT_LOGGED_IN, "wrong user name or password"));
         }
         attempts.succeeded(call.address(), name);
         return user.get();

@@ -24,13 +24,15 @@ final class PluginCalls {
 
     private final Semaphore running = new Semaphore(MAX_RUNNING);
     private final Supplier<Optional<PluginRoutes>> shell;
+    private final Audit audit;
 
     /** What the page needs to draw a panel. */
     record Shown(String command, String title, List<String> bars, List<String> rates, List<Button> buttons) {}
 
     record Button(String command, String help, List<String> arguments) {}
 
-    PluginCalls(Supplier<Optional<PluginRoutes>> shell) {
+    PluginCalls(Supplier<Optional<PluginRoutes>> shell, Audit audit) {
+        this.audit = audit;
         this.shell = shell;
     }
 
@@ -50,12 +52,19 @@ final class PluginCalls {
 
     static AllowedCommand allowed(Offered offered) {
         ShellCommand command = offered.command();
-        List<String> options = Stream.of(command.arguments())
+        return new AllowedCommand(
+                command.name(),
+                Need.valueOf(command.console().name()),
+                !command.readOnly(),
+                options(command),
+                command.help());
+    }
+
+    static List<String> options(ShellCommand command) {
+        return Stream.of(command.arguments())
                 .filter(argument -> argument.startsWith("[--"))
                 .map(argument -> argument.substring(1).split("[ \\]]", 2)[0])
                 .toList();
-        return new AllowedCommand(
-                command.name(), Need.valueOf(command.console().name()), !command.readOnly(), options, command.help());
     }
 
     /** The panels of these commands, with buttons only for these commands. */
@@ -83,7 +92,7 @@ final class PluginCalls {
             return CommandCalls.all(CommandCalls.succeeded(execute(offered, arguments, rights)));
         };
         return command.isChange()
-                ? CommandCalls.audited(command, call, rights, run)
+                ? audit.change(command, PublicWords.of(offered.command()), call, rights, run)
                 : run.apply(call.parameters("arg"));
     }
 

@@ -44,15 +44,16 @@ public final class Routes {
     Routes(Backend backend, Supplier<Guards> guards) {
         this.backend = backend;
         this.guards = guards;
-        this.plugins = new PluginCalls(backend.plugins());
-        this.logins = new Logins(backend, guards, plugins);
+        Audit audit = new Audit(backend.events(), backend.config());
+        this.plugins = new PluginCalls(backend.plugins(), audit);
+        this.logins = new Logins(backend, guards, plugins, audit);
         add("GET", "/status", this::status);
         add("GET", "/openapi.json", this::description);
         add("POST", "/session", logins::begin);
         add("GET", "/session", logins::show);
         add("DELETE", "/session", logins::end);
         add("GET", "/flow", this::flow);
-        CommandCalls commands = new CommandCalls(backend.commands(), backend.users());
+        CommandCalls commands = new CommandCalls(backend.commands(), backend.users(), audit);
         for (AllowedCommand command : AllowedCommand.ALL) {
             responders.put(routeOf(command), call -> commands.run(command, call, logins.rights(call)));
         }

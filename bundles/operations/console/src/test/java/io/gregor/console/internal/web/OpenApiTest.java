@@ -7,6 +7,7 @@ import io.gregor.console.internal.flow.Flow;
 import io.gregor.console.internal.flow.Point;
 import io.gregor.console.internal.flow.ProcessorFlow;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
+import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.transport.TransportView.ListenerRow;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -34,7 +35,8 @@ class OpenApiTest {
                         (method, operation) -> described.add(new Routes.Route(method.toUpperCase(Locale.ROOT), path))));
 
         Routes routes = new Routes(
-                new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of(), false));
+                new Backend(null, null, null, null, null, Optional::empty, new NodeEvents()),
+                () -> new Guards(Set.of(), false));
 
         assertThat(described).containsExactlyInAnyOrderElementsOf(routes.all());
     }

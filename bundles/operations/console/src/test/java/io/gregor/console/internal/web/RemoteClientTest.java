@@ -2,6 +2,7 @@ package io.gregor.console.internal.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.events.NodeEvents;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 /** A browser on another machine, without TLS. */
 class RemoteClientTest {
     private final Routes routes = new Routes(
-            new Backend(null, null, null, null, null, Optional::empty), () -> new Guards(Set.of("node"), false));
+            new Backend(null, null, null, null, null, Optional::empty, new NodeEvents()),
+            () -> new Guards(Set.of("node"), false));
 
     @Test
     void canNeitherLogInNorUseASession() throws IOException {

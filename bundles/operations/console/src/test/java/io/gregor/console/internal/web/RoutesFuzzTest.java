@@ -15,6 +15,7 @@ import io.gregor.console.internal.access.Sessions;
 import io.gregor.console.internal.access.User;
 import io.gregor.console.internal.access.Users;
 import io.gregor.internal.change.LiveConfig.Proposal;
+import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.shell.Commands;
 import io.gregor.testing.FakeAuthorization;
 import io.gregor.testing.FakeNodeConfig;
@@ -204,7 +205,8 @@ class RoutesFuzzTest {
                 new OneUser(sessions),
                 (role, afterMs) -> Optional.empty(),
                 () -> Optional.of(shell),
-                Optional::empty);
+                Optional::empty,
+                new NodeEvents());
         new Routes(backend, () -> new Guards(Set.of("node"), true)).handle(exchange);
         return new Outcome(exchange, key, ran);
     }
