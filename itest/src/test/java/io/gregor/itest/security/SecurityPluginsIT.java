@@ -118,6 +118,7 @@ class SecurityPluginsIT {
                 .doesNotHaveDuplicates()
                 .hasSize(logins);
 
+        node.stop();
         node.restart();
         assertThat(login(ticket("after"))).isEqualTo(Errors.NONE);
         try (Admin forger = Admin.create(TicketClient.settings(port, TicketClient.ticket("mallory", "guessed")))) {
@@ -270,9 +271,9 @@ class SecurityPluginsIT {
     }
 
     private void awaitEvent(String... parts) {
-        await(String.join(" ", parts)).atMost(LIMIT).pollInSameThread().until(() -> events(parts)
-                .findAny()
-                .isPresent());
+        await().atMost(LIMIT).pollInSameThread().untilAsserted(() -> assertThat(events(parts))
+                .as("an event with %s", List.of(parts))
+                .isNotEmpty());
     }
 
     /** The events of the topic that have all these parts. */

@@ -122,11 +122,11 @@ public final class ConnectionSet {
     }
 
     void noteLogin(ClientConnection connection) {
-        LoginEvents.accepted(transport, connection);
+        transport.logins().accepted(connection, connection.channel());
     }
 
     void noteFault(ClientConnection connection, Throwable fault) {
-        LoginEvents.broken(transport, connection, fault);
+        transport.logins().broken(connection, connection.channel(), fault);
     }
 
     /** Logs a failure caused by an unauthenticated client, rate-limited. A plain disconnect is not logged. */

@@ -15,6 +15,7 @@ import io.gregor.transport.internal.metrics.MetricScope;
 import io.gregor.transport.internal.metrics.RateLimitedLog;
 import io.gregor.transport.internal.metrics.SampleWindows;
 import io.gregor.transport.internal.security.HandshakeExecutor;
+import io.gregor.transport.internal.security.LoginEvents;
 import io.gregor.transport.internal.security.SecurityBundles;
 import io.gregor.transport.internal.thread.InlineWatchdog;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class TransportContext {
     private final Map<ListenerName, HandshakeExecutor> handshakeExecutors = new ConcurrentHashMap<>();
     private final AtomicBoolean hasMetrics = new AtomicBoolean(true);
     private volatile TransportSettings settings;
-    private volatile NodeEvents events = new NodeEvents();
+    private volatile LoginEvents logins;
 
     /**
      * The limits that protect a role from overload. Immutable.
@@ -80,6 +81,7 @@ public final class TransportContext {
         this.time = Time.SYSTEM;
         this.faults = faults.fatal("transport");
         this.settings = TransportSettings.of(config.values());
+        this.logins = new LoginEvents(new NodeEvents(), settings.nodeId(), time);
         this.protection = Protection.of(role, config.values(), metrics, time, scope);
         this.metrics = new NetworkMetrics(metrics, time, scope, processors, protection.memory());
         this.refusedFrames = new RefusedFrames(time);
@@ -100,12 +102,12 @@ public final class TransportContext {
 
     /** Sets where logins are published, and returns this context. Call it before a listener opens. */
     public TransportContext publishingTo(NodeEvents ofNode) {
-        events = ofNode;
+        logins = new LoginEvents(ofNode, settings.nodeId(), time);
         return this;
     }
 
-    NodeEvents events() {
-        return events;
+    LoginEvents logins() {
+        return logins;
     }
 
     public Time time() {
