@@ -5,7 +5,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.osgi.service.component.annotations.Component;
 
-/** The policy of {@code docs/extend/write-a-plugin.md}. Immutable. */
+/** Refuses a new topic with too many partitions. Immutable. */
 @Component
 public final class PartitionLimit implements CreateTopicPolicy {
     static final int LIMIT = 100;

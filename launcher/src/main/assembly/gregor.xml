@@ -29,6 +29,15 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>../docs/extend/examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <fileMode>0644</fileMode>
+      <includes>
+        <include>AuditTrail.java</include>
+        <include>KeepLedgers.java</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>src/main/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
