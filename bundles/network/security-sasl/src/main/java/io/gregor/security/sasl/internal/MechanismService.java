@@ -55,7 +55,7 @@ public final class MechanismService {
         this.limit = limit;
         if (!SaslSettings.isForPlugins(name)) {
             throw new IllegalArgumentException("mechanism=" + name
-                    + " must have only A-Z, 0-9, - and _, and must not be like" + " one of Kafka's, "
+                    + " must have only A-Z, 0-9, - and _, and must not be like one of Kafka's, "
                     + SaslSettings.BUILT_IN + "; to check their passwords, set a callback handler");
         }
     }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import javax.security.sasl.Sasl;
@@ -143,7 +144,7 @@ final class SaslSettings {
             // The users are in the metadata, so a KafkaServer section that has only other modules is enough.
             ScramSaslServerProvider.initialize();
         }
-        TreeSet<String> offered = ofProviders();
+        Set<String> offered = ofProviders();
         if (!offered.contains(mechanism)) {
             throw wrong(
                     mechanism,
@@ -156,8 +157,8 @@ final class SaslSettings {
     }
 
     /** The mechanisms of the JVM's security providers. */
-    TreeSet<String> ofProviders() {
-        TreeSet<String> offered = new TreeSet<>();
+    Set<String> ofProviders() {
+        Set<String> offered = new TreeSet<>();
         for (SaslServerFactory factory : Collections.list(Sasl.getSaslServerFactories())) {
             Collections.addAll(offered, factory.getMechanismNames(all()));
         }

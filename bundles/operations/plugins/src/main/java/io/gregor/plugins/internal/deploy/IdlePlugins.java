@@ -65,7 +65,9 @@ public final class IdlePlugins {
     /** A mistake in a build must not take a working version out of service. {@link ClassSwitch} guards named classes. */
     void checkReplacement(PluginBundle next, PluginBundle previous) throws RefusedChangeException {
         Optional<RefusedChangeException> idle = reason(next);
-        if (idle.isPresent() && reason(previous).isEmpty() && classSwitch.classesOf(previous.code()).isEmpty()) {
+        if (idle.isPresent()
+                && reason(previous).isEmpty()
+                && classSwitch.classesOf(previous.code()).isEmpty()) {
             throw idle.get();
         }
     }
