@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gregor.api.Request;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;
@@ -19,15 +20,19 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.osgi.service.component.annotations.Component;
+import org.slf4j.Logger;
 
 class MainTest {
-    private static final List<Path> CLASS_PATH = Stream.of(Request.class, Uuid.class, Component.class, Nullable.class)
+    private static final List<Path> CLASS_PATH = Stream.of(
+                    Request.class, Uuid.class, Component.class, Nullable.class, Logger.class)
             .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
             .map(place -> Path.of(URI.create(place.toString())))
             .toList();
@@ -154,6 +159,28 @@ class MainTest {
             assertThat(refusal(FILTER.substring(0, length))).hasMessageStartingWith("Mine.java");
         }
         assertThat(refusal(IMPORTS)).hasMessage("Mine.java: the file has no class");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("examples")
+    void eachExampleOfTheManualIsAWholePlugin(Path example) throws Exception {
+        Path jar = folder.resolve("bundle.jar");
+
+        Main.build(example, CLASS_PATH, Map.of(), jar);
+
+        assertThat(entries(jar).get("META-INF/MANIFEST.MF")).contains("Service-Component");
+    }
+
+    static Stream<Path> examples() {
+        return Stream.of(
+                        "../src/main/examples",
+                        "../../docs/extend/examples",
+                        "../../bundles/operations/schemas/src/test/java/io/gregor/schemas/docs")
+                .flatMap(folder -> Stream.of(Path.of(folder).toFile().listFiles()))
+                .map(File::toPath)
+                .filter(file -> !file.toString().endsWith("Test.java"))
+                .sorted();
     }
 
     @Test

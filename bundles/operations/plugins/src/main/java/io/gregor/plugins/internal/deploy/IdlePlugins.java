@@ -112,7 +112,7 @@ public final class IdlePlugins {
                 ? Optional.of(idle(
                         "its handler does not rank above the distribution's, api.key="
                                 + keys.stream().sorted().collect(Collectors.joining(",")),
-                        "give its class @ServiceRanking(100)"))
+                        "give its class @Component(property = \"service.ranking:Integer=100\")"))
                 : Optional.empty();
     }
 

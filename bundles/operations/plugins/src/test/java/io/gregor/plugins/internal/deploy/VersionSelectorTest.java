@@ -99,7 +99,7 @@ class VersionSelectorTest {
         deploy(node.next("com.example"));
 
         assertThat(shown().state()).isEqualTo(State.WAITING);
-        assertThat(shown().reason()).contains("it does nothing", "api.key=0", "@ServiceRanking(100)");
+        assertThat(shown().reason()).contains("it does nothing", "api.key=0", "service.ranking:Integer=100");
     }
 
     @Test
