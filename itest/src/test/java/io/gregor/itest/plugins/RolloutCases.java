@@ -91,7 +91,7 @@ public class RolloutCases {
     }
 
     @Test
-    void sourceFileReachesAllAsItsLastGoodBundleAndIsRemovedAgain() throws IOException {
+    void sourceFileReachesAllAsItsLastGoodBundleAndItsRemovalIsUndone() throws IOException {
         Path source = deploy(1).resolve("NeedsKey.java");
         Files.copy(GregorProcess.DISTRIBUTION.resolve("examples/NeedsKey.java"), source);
         soon().until(() -> shell(1, 0, "plugin:list state=live").contains("NeedsKey"));
@@ -108,6 +108,9 @@ public class RolloutCases {
         assertThat(rollout(2, 0, "plugin:remove NeedsKey --cluster")).contains("rolled out", "nodes=1,2,3");
         Cluster.BROKERS.forEach(
                 broker -> soon().until(() -> !shell(broker, 0, "plugin:list").contains("NeedsKey")));
+
+        assertThat(rollout(1, 0, "plugin:undo NeedsKey")).contains("rolled out: NeedsKey", "nodes=1,2,3");
+        Cluster.BROKERS.forEach(broker -> shell(broker, 0, "plugin:remove NeedsKey"));
     }
 
     @Test

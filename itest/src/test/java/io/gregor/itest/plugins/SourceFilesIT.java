@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashSet;
@@ -92,6 +93,16 @@ class SourceFilesIT {
         try (NodeJmx jmx = NodeJmx.attach(node)) {
             soon().pollInterval(Duration.ofSeconds(1)).until(() -> loadedVersions(jmx) == 1);
         }
+
+        FileTime modified = Files.getLastModifiedTime(file);
+        Path sameLength =
+                Files.writeString(folder.resolve("next"), Files.readString(file).replace("needs-key", "needs_key"));
+        Files.move(
+                Files.setLastModifiedTime(Folders.protect(sameLength), modified),
+                file,
+                StandardCopyOption.REPLACE_EXISTING);
+        awaitShown("a filter is invalid");
+        assertThat(writeWithoutKey()).isEqualTo(REASON + " " + good);
 
         node.stop();
         save(

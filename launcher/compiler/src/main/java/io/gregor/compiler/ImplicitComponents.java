@@ -16,6 +16,7 @@ import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
 import javax.tools.JavaFileObject;
 import org.osgi.service.component.annotations.Component;
 
@@ -23,7 +24,7 @@ import org.osgi.service.component.annotations.Component;
  * Finds the classes that are components without saying so: those with an annotation of Gregor or of Declarative Services,
  * and the file's public class if it implements an interface of Gregor, Kafka or SASL. Immutable.
  */
-record ImplicitComponents(Trees trees, CompilationUnitTree unit, SourceText source) {
+record ImplicitComponents(Trees trees, Elements elements, CompilationUnitTree unit, SourceText source) {
     private static final String API = "io.gregor.api.";
     private static final List<String> ANNOTATIONS = List.of(API, Component.class.getPackageName() + ".");
     private static final List<String> SERVICES = List.of(API, "org.apache.kafka.", "javax.security.sasl.");
@@ -37,7 +38,7 @@ record ImplicitComponents(Trees trees, CompilationUnitTree unit, SourceText sour
     /** Returns the {@code @Component} annotations to insert, by their position in the text. */
     static Map<Integer, String> find(JavacTask task, CompilationUnitTree unit, SourceText source)
             throws SourceException {
-        return new ImplicitComponents(Trees.instance(task), unit, source).find();
+        return new ImplicitComponents(Trees.instance(task), task.getElements(), unit, source).find();
     }
 
     private Map<Integer, String> find() throws SourceException {
@@ -52,9 +53,11 @@ record ImplicitComponents(Trees trees, CompilationUnitTree unit, SourceText sour
         for (TypeElement type : classes) {
             if (type.getAnnotation(Component.class) != null) {
                 requireCreatable(type);
+                requireOverrides(type);
             } else if (isComponent(type)) {
                 requireCreatable(type);
                 requirePairs(type);
+                requireOverrides(type);
                 insertions.put(
                         position(type),
                         services(type)
@@ -124,6 +127,22 @@ record ImplicitComponents(Trees trees, CompilationUnitTree unit, SourceText sour
             }
             if (isImplemented && !isAnnotated) {
                 throw fault(type, "is a " + service + ", but lacks " + annotation, "add that annotation");
+            }
+        }
+    }
+
+    /** All methods of a filter have a default, so a misspelled one compiles, and filters nothing. */
+    private void requireOverrides(TypeElement type) throws SourceException {
+        for (String filter :
+                services(type).filter(name -> name.matches(API + ".*Filter")).toList()) {
+            var methods =
+                    ElementFilter.methodsIn(elements.getTypeElement(filter).getEnclosedElements());
+            if (ElementFilter.methodsIn(elements.getAllMembers(type)).stream()
+                    .noneMatch(own -> methods.stream().anyMatch(method -> elements.overrides(own, method, type)))) {
+                throw fault(
+                        type,
+                        "overrides no method of " + simple(filter),
+                        "check the name and the parameter of " + methods.get(0).getSimpleName() + " or the like");
             }
         }
     }

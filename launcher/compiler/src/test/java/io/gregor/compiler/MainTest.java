@@ -141,6 +141,7 @@ class MainTest {
                     """
             record.key() | record.kye() | Mine.java:6: cannot find symbol, symbol: method kye()
             fehlt");     | fehlt")      | Mine.java:6: ';' expected
+            filterWrite  | filterWrites | Mine.java:2: class Mine overrides no method of RecordFilter
             public class | class        | Mine.java:2: class Mine is not public
             class Mine   | class Other  | Mine.java:3: class Other is public, should be declared in a file named
             implements RecordFilter | implements Cloneable | Mine.java:2: class Mine has @FiltersRecords, but is no RecordFilter

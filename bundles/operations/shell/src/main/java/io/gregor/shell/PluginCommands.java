@@ -46,7 +46,7 @@ public final class PluginCommands implements CommandSet {
     private static final String ON_ALL = "[--cluster]: on all brokers, also on those that join or come back later";
     private static final int NAMED_TOPICS = 5;
 
-    /** Such a plugin does nothing until it has rules, so only a fault of its own ends its trial. */
+    /** A shipped plugin does nothing until it has rules, and an undone one has served before. So only a fault of its own ends its trial. */
     private static final Plugins.Terms AT_ONCE = new Plugins.Terms(100, Duration.ZERO, 100, 1_000);
 
     private final RolloutCommands rollouts;
@@ -180,7 +180,7 @@ public final class PluginCommands implements CommandSet {
                         AT_ONCE.errorPercent(),
                         AT_ONCE.latencyFactor(),
                         typed.skipped(),
-                        false,
+                        words.has("--controllers"),
                         true,
                         typed.isDryRun()));
     }
@@ -318,6 +318,17 @@ public final class PluginCommands implements CommandSet {
                         plugin.contains("/") ? Caller.of(session).resolve(plugin) : plugin),
                 words,
                 words.has("--controllers"));
+    }
+
+    @Command(
+            name = "plugin:undo",
+            example = "plugin:undo com.example.masking --dry-run",
+            details = "A second undo takes the first back. See docs/operate/rollout.md#roll-back-a-finished-rollout.")
+    @Descriptor("takes back a plugin's last rollout or removal: all brokers get the version of the rollout before")
+    @Arguments({"NAME: the plugin's name, as in plugin:list", CONTROLLERS, RolloutCommands.SKIP, RolloutCommands.DRY_RUN
+    })
+    public Details undo(CommandSession session, ParsedArguments words) {
+        return rollOut(session, Map.of(RolloutKind.UNDO, words.word(0)), words);
     }
 
     /** Whether the removal of one version leaves another that can serve. */

@@ -55,6 +55,10 @@ public final class NodeCheck {
         LoggingFile.check(environment, findings);
         launch.applyProperties();
         Path deploy = DeployFolder.of(home).folder();
+        DeployFolder.of(home)
+                .sources()
+                .forEach(source -> findings.unchecked(
+                        "whether file=" + source + " compiles", "a running node shows that in plugin:list"));
         LoggedWarnings warnings = new LoggedWarnings(findings);
         try (Jars deployed = Jars.ofPlugins(DeployFolder.of(home), findings);
                 Jars ofKafka = arguments.isFromKafka

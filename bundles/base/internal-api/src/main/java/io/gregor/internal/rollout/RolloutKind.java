@@ -13,6 +13,9 @@ public interface RolloutKind {
     /** The argument in place of {@link #PLUGIN} that names a plugin to remove. */
     String REMOVAL = "removal";
 
+    /** The argument in place of {@link #PLUGIN} that names a plugin whose rollout before the last one is to be repeated. */
+    String UNDO = "undo";
+
     /** Its arguments are the keys and their values. */
     String SETTINGS = "settings";
 

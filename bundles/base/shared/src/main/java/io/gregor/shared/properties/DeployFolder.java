@@ -59,6 +59,15 @@ public record DeployFolder(Path folder) {
         return folder + (names.isEmpty() ? " has no jar" : " has " + String.join(", ", names));
     }
 
+    /** The source files, sorted. Reads the disk. */
+    public List<Path> sources() {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(DeployFolder::isSource).sorted().toList();
+        } catch (IOException none) {
+            return List.of();
+        }
+    }
+
     /** The jars and the folders that are plugins, sorted. A source file's last good jar stands for it. Reads the disk. */
     public List<Path> plugins() {
         try (Stream<Path> files = Files.list(folder)) {

@@ -97,7 +97,7 @@ public final class Deployer implements Plugins {
         deployment = new Deployment(context, home.resolve("deploy"), parts, host::isNodeReady);
         trials = new Trials(deployment);
         thread = new DeployerThread(state.turn(), new Shift());
-        rollouts = new PluginRollouts(deployment, trials, thread, copies);
+        rollouts = new PluginRollouts(deployment, trials, thread, copies, home.resolve("rolled-out"));
         shown = new PluginListing(context, parts.servingStates(), parts.classSwitch());
     }
 

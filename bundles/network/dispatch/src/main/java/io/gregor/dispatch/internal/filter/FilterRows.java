@@ -36,7 +36,10 @@ final class FilterRows {
     private static FilterRow.State state(boolean isOut, ServingState servingState) {
         boolean isUsed =
                 servingState.kind() == ServingState.Kind.LIVE || servingState.kind() == ServingState.Kind.TRIAL;
-        return !isUsed ? FilterRow.State.ASIDE : isOut ? FilterRow.State.OUT : FilterRow.State.IN;
+        if (isOut && (isUsed || servingState.kind() == ServingState.Kind.STAGED)) {
+            return FilterRow.State.OUT;
+        }
+        return isUsed ? FilterRow.State.IN : FilterRow.State.ASIDE;
     }
 
     private static String reason(ServingState servingState) {

@@ -61,9 +61,9 @@ final class ChangeUndo {
             return change + " came from the configuration file: change the file back and run gregor reload";
         }
         if (!entry.isOfSettings()) {
-            return change + " is not a change of settings and cannot be undone here: remove a plugin with"
-                    + " plugin:remove, or copy its previous jar into deploy/ to restore that version; update:undo"
-                    + " takes back a release";
+            return change + " is not a change of settings and cannot be undone here: plugin:undo takes back the"
+                    + " rollout of a plugin, and update:undo a release; on one node, use plugin:remove or deploy the"
+                    + " plugin's previous file";
         }
         if (!line.isApplied()) {
             return change + " was not applied: " + entry.result();

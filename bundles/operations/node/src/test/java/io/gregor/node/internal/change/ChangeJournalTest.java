@@ -182,9 +182,9 @@ class ChangeJournalTest {
                 "", "deploy", Map.of("plugin a", "1"), Map.of("plugin a", "2"), State.APPLIED, "applied");
 
         assertThat(refusal(rig, 2))
-                .isEqualTo("change 2 is not a change of settings and cannot be undone here: remove a plugin with"
-                        + " plugin:remove, or copy its previous jar into deploy/ to restore that version;"
-                        + " update:undo takes back a release");
+                .isEqualTo("change 2 is not a change of settings and cannot be undone here: plugin:undo takes back"
+                        + " the rollout of a plugin, and update:undo a release; on one node, use plugin:remove or"
+                        + " deploy the plugin's previous file");
         assertThat(undo(rig, -1, "-num.io.threads").number()).isEqualTo(3);
         assertThat(part.has).containsEntry("num.io.threads", "8");
     }

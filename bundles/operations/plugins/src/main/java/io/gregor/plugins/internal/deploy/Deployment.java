@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -284,7 +285,7 @@ public final class Deployment {
         boolean isSoon = false;
         kept.vanished().forEach(this::gone);
         boolean isLater = kept.awaitsReport();
-        long arrivalsMs = arrivals.poll(isStarted);
+        long arrivalsMs = arrivals.poll(isStarted, sourceFiles());
         for (PluginVersions all : List.copyOf(byName.values())) {
             isSoon |= selector.poll(all);
             PluginBundle serving = all.serving();
@@ -295,6 +296,14 @@ public final class Deployment {
         removals.poll();
         long nextMs = isSoon ? SOON_MS : isLater ? LATER_MS : ReplacedPluginDrainer.NEVER;
         return Math.min(Math.min(drainMs, nextMs), arrivalsMs);
+    }
+
+    private Set<Path> sourceFiles() {
+        return shown().stream()
+                .filter(one -> !one.isFileGone())
+                .map(PluginBundle::file)
+                .filter(DeployFolder::isSource)
+                .collect(Collectors.toSet());
     }
 
     /** Removes the plugin with this symbolic name or file name, and renames its jar to {@code *.removed}. */

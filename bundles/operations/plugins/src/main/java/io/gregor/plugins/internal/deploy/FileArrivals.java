@@ -26,13 +26,14 @@ final class FileArrivals {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Deployment");
     private static final long COMPILING_MS = 50;
     private static final long SETTLING_MS = 250;
-    private static final long REFUSED_MS = 1_000;
+    private static final long RECHECK_MS = 1_000;
 
     private final DeployerParts parts;
     private final Versions versions;
     private final RefusedJars refused;
     private final SettlingFolders settling = new SettlingFolders();
     private final PendingSources sources;
+    private final SourceStamps stamps = new SourceStamps();
 
     /** Takes what becomes of each file. */
     interface Versions {
@@ -120,8 +121,13 @@ final class FileArrivals {
         sources.remove(file);
     }
 
-    /** Takes the files whose wait is over. Returns the milliseconds until the next poll is due. */
-    long poll(boolean isStarted) {
+    /**
+     * Takes the files whose wait is over. Returns the milliseconds until the next poll is due.
+     *
+     * @param sourceFiles those of all listed plugins
+     */
+    long poll(boolean isStarted, Set<Path> sourceFiles) {
+        stamps.changed(sourceFiles).forEach(this::changed);
         refused.changed().forEach(this::changed);
         RefusedChangeException incomplete = new RefusedChangeException(
                 "it is incomplete: its directory or one of its entries cannot be read",
@@ -135,11 +141,13 @@ final class FileArrivals {
             return COMPILING_MS;
         }
         parts.intake().sources().cancel();
-        return !settling.isEmpty() ? SETTLING_MS : refused.isEmpty() ? ReplacedPluginDrainer.NEVER : REFUSED_MS;
+        boolean isWatching = !refused.isEmpty() || !sourceFiles.isEmpty();
+        return !settling.isEmpty() ? SETTLING_MS : isWatching ? RECHECK_MS : ReplacedPluginDrainer.NEVER;
     }
 
     private void check(Path file, Path content) {
         long beganNs = parts.time().nanoseconds();
+        stamps.note(file);
         try {
             Optional<JarIntake.CheckedJar> taken = parts.intake().take(content);
             if (taken.isEmpty()) {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.Time;
 /**
  * The source files that were saved or deleted, and are not handled yet. They are compiled one at a time, while the deployer
  * goes on with its other work. Many editors save by renaming or deleting the file first, so a missing file counts as
- * deleted only after a while. Owned by the deployer thread.
+ * deleted only after a while. It also waits for the others, of which one may be the same file under a new name. Owned by the deployer thread.
  */
 final class PendingSources {
     static final long MISSING_MS = 2_000;
@@ -57,22 +57,22 @@ final class PendingSources {
                 .toList();
     }
 
-    /** Gives up the next file that is compiled, and those that have stayed away. */
+    /** Gives up the next file that is compiled, or if none is left, those that have stayed away. */
     void poll(Consumer<Path> compiled, Consumer<Path> deleted) {
-        boolean isCompilerFree = true;
         long nowMs = time.hiResClockMs();
-        for (Path file : List.copyOf(oldestFirst.keySet())) {
-            if (Files.exists(file)) {
-                missingSinceMs.remove(file);
-                if (isCompilerFree && compileAhead.test(file)) {
+        List<Path> present = oldestFirst.keySet().stream().filter(Files::exists).toList();
+        oldestFirst.keySet().forEach(file -> missingSinceMs.putIfAbsent(file, nowMs));
+        present.forEach(missingSinceMs::remove);
+        if (present.isEmpty()) {
+            Map.copyOf(missingSinceMs).forEach((file, sinceMs) -> {
+                if (nowMs - sinceMs >= MISSING_MS) {
                     remove(file);
-                    compiled.accept(file);
+                    deleted.accept(file);
                 }
-                isCompilerFree = false;
-            } else if (nowMs - missingSinceMs.computeIfAbsent(file, first -> nowMs) >= MISSING_MS) {
-                remove(file);
-                deleted.accept(file);
-            }
+            });
+        } else if (compileAhead.test(present.get(0))) {
+            remove(present.get(0));
+            compiled.accept(present.get(0));
         }
     }
 }

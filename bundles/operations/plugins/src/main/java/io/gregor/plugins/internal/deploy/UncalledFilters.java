@@ -5,6 +5,7 @@ import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.RoleServingStates;
@@ -29,6 +30,15 @@ public final class UncalledFilters {
     UncalledFilters(RoleServingStates dispatchers, Supplier<@Nullable NodeConfig> config) {
         this.dispatchers = dispatchers;
         this.config = config;
+    }
+
+    /** Refuses a staged version whose filter can never work. If that fails closed, its topics would not be served. */
+    void checkValid(PluginBundle staged) throws RefusedChangeException {
+        List<String> invalid = dispatchers.invalidFilters(staged.toString());
+        if (!invalid.isEmpty()) {
+            throw new RefusedChangeException(
+                    "a filter is invalid: " + invalid.get(0), "correct its @FiltersApis or @FiltersRecords");
+        }
     }
 
     /** The reason and the way out; empty if all its filters can be called. */

@@ -196,6 +196,9 @@ final class VersionSelector {
         PluginBundle previous = all.serving();
         if (previous != null && !previous.isFileGone()) {
             parts.idlePlugins().checkReplacement(next, previous);
+            if (previous.state() == State.LIVE) {
+                parts.uncalledFilters().checkValid(next);
+            }
         }
         var unused = prepareClasses(all, next).commit();
         next.times().done("ready", time.nanoseconds());

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The bundles of source files. For {@code deploy/NAME.java}, the folder {@code compiled/} of the home has the last version
  * that was live as {@code NAME.jar}, and a later one as {@code NAME.next}. So a restart needs no compiler, and brings back
- * what served, whatever the file has become since. Owned by the deployer thread.
+ * what served, whatever the file has become since. Once that version is replaced or removed, it stays as {@code NAME.previous},
+ * because it may have the only copy of its source. Owned by the deployer thread.
  */
 public final class CompiledSources {
     private static final Logger LOGGER = LoggerFactory.getLogger(CompiledSources.class);
@@ -133,6 +134,7 @@ public final class CompiledSources {
     public void markGood(Path file, String version) {
         try {
             if (isDeployed(file) && has(next(file), Constants.BUNDLE_VERSION, version)) {
+                retire(file);
                 Files.move(next(file), deploy.compiled(file), StandardCopyOption.ATOMIC_MOVE);
                 Utils.flushDir(deploy.compiled());
             }
@@ -144,11 +146,12 @@ public final class CompiledSources {
         }
     }
 
-    /** Deletes the bundles of a source file that is gone. Does nothing for a jar or a folder. */
+    /** Retires the bundle of a source file that is gone. Does nothing for a jar or a folder. */
     public void forget(Path file) {
         try {
             if (isDeployed(file) && Files.notExists(file)) {
                 Files.deleteIfExists(next(file));
+                retire(file);
                 Files.deleteIfExists(deploy.compiled(file));
             }
         } catch (IOException fault) {
@@ -160,6 +163,14 @@ public final class CompiledSources {
     public void tidy() {
         for (String name : Objects.requireNonNullElse(deploy.compiled().toFile().list(), new String[0])) {
             forget(deploy.folder().resolve(name.replaceFirst("\\.(jar|next)$", ".java")));
+        }
+    }
+
+    /** A copy, so that a crash never leaves a source file without its last good version. */
+    private void retire(Path source) throws IOException {
+        if (Files.exists(deploy.compiled(source))) {
+            Path previous = deploy.compiled().resolve(DeployFolder.className(source) + ".previous");
+            Files.copy(deploy.compiled(source), previous, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

@@ -119,7 +119,11 @@ public final class JarIntake {
     private Optional<CheckedJar> takeJar(Path file, Path copy) throws RefusedChangeException, IOException {
         long changedNs = changedNs(file);
         if (DeployFolder.isSource(file)) {
-            sources.copyBundle(readSource(file), copy);
+            SourceFile source = readSource(file);
+            sources.copyBundle(source, copy);
+            if (sources.isLastGood(source)) { // saving the same text must not overtake a later rollout
+                changedNs = changedNs(sources.lastGood(file).orElse(file));
+            }
         } else {
             Files.copy(file, copy);
         }

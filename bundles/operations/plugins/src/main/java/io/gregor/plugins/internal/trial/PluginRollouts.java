@@ -42,13 +42,15 @@ public final class PluginRollouts implements RolloutKind {
     private final ShippedJars shipped;
     private final DeployerQueue deployer;
     private final Path copies;
+    private final RolledOutPlugins rolledOut;
 
     private interface Step<T> {
         T run() throws RefusedChangeException, IOException;
     }
 
-    /** Keeps received jars below {@code copies}. */
-    public PluginRollouts(Deployment deployment, Trials trials, DeployerQueue deployer, Path copies) {
+    /** Keeps received jars below {@code copies}, and those that an undo may need below {@code history}. */
+    public PluginRollouts(Deployment deployment, Trials trials, DeployerQueue deployer, Path copies, Path history) {
+        this.rolledOut = new RolledOutPlugins(history);
         this.deployment = deployment;
         this.trials = trials;
         this.shipped = deployment.parts().shipped();
@@ -67,8 +69,21 @@ public final class PluginRollouts implements RolloutKind {
         if (removed != null) {
             return onDeployer(() -> readRemoval(removed));
         }
+        String undone = arguments.get(UNDO);
+        if (undone != null) {
+            return onDeployer(() -> readPrevious(undone));
+        }
         String typed = arguments.getOrDefault(PLUGIN, "");
         return onDeployer(() -> typed.startsWith("/") ? readJar(Path.of(typed).normalize()) : readLive(typed));
+    }
+
+    private Change readPrevious(String name) throws RefusedChangeException, IOException {
+        return readJar(rolledOut
+                .previous(name)
+                .orElseThrow(() -> new RefusedChangeException(
+                        "this node has no version of plugin=" + name + " from the rollout before the last one",
+                        "take a first rollout back with plugin:remove " + name + " --cluster, or give plugin:rollout"
+                                + " the earlier file")));
     }
 
     private Change readRemoval(String name) throws RefusedChangeException {
@@ -169,6 +184,7 @@ public final class PluginRollouts implements RolloutKind {
                 versions.isEmpty() ? "does not have it" : versions + " -> (none)",
                 () -> onDeployer(() -> {
                     PluginRemoval.remove(deployment, name, who);
+                    rolledOut.add(name, null);
                     return name;
                 }));
     }
@@ -213,6 +229,7 @@ public final class PluginRollouts implements RolloutKind {
     private final class ReceivedJar implements Candidate {
         private final Path directory;
         private final Path jar;
+        private final String name;
         private final RolloutTerms terms;
         private final boolean isNeeded;
         private final String effect;
@@ -225,7 +242,7 @@ public final class PluginRollouts implements RolloutKind {
             this.terms = terms;
             JarIntake.CheckedJar taken = shipped.inPlaceOf(jar, take(jar));
             taken.delete();
-            String name = taken.manifest().symbolicName();
+            name = taken.manifest().symbolicName();
             String version = taken.manifest().version().toString();
             trials.checkName(name);
             deployment.placeOf(name, jar);
@@ -286,14 +303,16 @@ public final class PluginRollouts implements RolloutKind {
         @Override
         public void keep() {
             Trial begun = trial;
-            if (begun != null) {
-                onDeployer(() -> {
+            onDeployer(() -> {
+                if (begun != null) {
                     if (!trials.has(begun)) {
                         throw new RefusedChangeException(begun.fault(), "its trial has ended");
                     }
-                    return trials.keepNow(begun, terms.who());
-                });
-            }
+                    trials.keepNow(begun, terms.who());
+                }
+                rolledOut.add(name, jar);
+                return jar;
+            });
         }
 
         @Override

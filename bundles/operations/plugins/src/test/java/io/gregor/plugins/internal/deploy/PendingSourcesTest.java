@@ -59,7 +59,7 @@ class PendingSourcesTest {
     }
 
     @Test
-    void aFileThatStaysAwayIsGoneAndHoldsUpNoOther() throws IOException {
+    void aRenamedFileIsGoneOnlyOnceItsSuccessorIsCompiled() throws IOException {
         Path missing = deploy.resolve("A.java");
         sources.add(missing);
         Path other = save("B.java");
@@ -67,6 +67,12 @@ class PendingSourcesTest {
         assertThat(begun).containsExactly(other);
 
         pollAfter(PendingSources.MISSING_MS);
+        finished.add(other);
+        pollAfter(0);
+        assertThat(compiled).containsExactly(other);
+        assertThat(deleted).isEmpty();
+
+        pollAfter(0);
 
         assertThat(deleted).containsExactly(missing);
     }

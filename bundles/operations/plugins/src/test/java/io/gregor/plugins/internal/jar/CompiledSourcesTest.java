@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -58,6 +59,20 @@ class CompiledSourcesTest {
         assertThat(intake.takeComplete(file).manifest().symbolicName()).isEqualTo("Mine");
         assertThat(intake.earlierVersion(file)).isEmpty();
         assertThat(processes).hasSize(1);
+    }
+
+    @Test
+    void aSaveWithoutAChangeIsNoLaterDeployment() throws Exception {
+        save(": 1");
+        sources.markGood(file, version());
+        long changedNs = intake.takeComplete(file).changedNs();
+
+        await().pollInSameThread().until(() -> {
+            save(": 1");
+            return Files.getLastModifiedTime(file).to(TimeUnit.NANOSECONDS) > changedNs;
+        });
+
+        assertThat(intake.takeComplete(file).changedNs()).isEqualTo(changedNs);
     }
 
     @Test
@@ -151,7 +166,7 @@ class CompiledSourcesTest {
     }
 
     @Test
-    void theBundlesOfAFileGoOnlyOnceItIsGone() throws Exception {
+    void theBundleOfAFileIsRetiredOnlyOnceThatIsGone() throws Exception {
         save(": 1");
         sources.markGood(file, version());
         save(": 2");
@@ -162,7 +177,8 @@ class CompiledSourcesTest {
         Files.delete(file);
         sources.tidy();
 
-        assertThat(home.resolve("compiled")).isEmptyDirectory();
+        assertThat(home.resolve("compiled").toFile().list()).containsExactly("Mine.previous");
+        assertThat(intake.earlierVersion(file)).isEmpty();
     }
 
     @Test

@@ -35,7 +35,8 @@ class PluginRolloutsTest {
                 framework.deployment,
                 new Trials(framework.deployment),
                 (task, dropped) -> task.run(),
-                home.resolve("copies"));
+                home.resolve("copies"),
+                home.resolve("rolled-out"));
     }
 
     @Test
@@ -51,6 +52,27 @@ class PluginRolloutsTest {
         assertThat(home.toFile().list()).containsOnly("copies", "1.jar.1.removed", "2.jar.1.removed");
         assertThat(framework.journal).hasSize(1);
         assertThat(rollouts.current(NAME)).isEqualTo(removal);
+    }
+
+    @Test
+    void anUndoFindsTheRolloutBeforeTheLastOneAlsoAfterARepetitionOrARemoval() throws IOException {
+        RolledOutPlugins history = new RolledOutPlugins(home.resolve("rolled-out"));
+        Path first = framework.jar(framework.next(NAME));
+        Path second = framework.jar(framework.next(NAME + ".other"));
+        history.add(NAME, first);
+        assertThatThrownBy(() -> rollouts.read(Map.of(RolloutKind.UNDO, NAME)))
+                .hasMessageContaining("plugin:remove " + NAME + " --cluster");
+
+        history.add(NAME, second);
+        history.add(NAME, second);
+        assertThat(rollouts.read(Map.of(RolloutKind.UNDO, NAME)))
+                .isEqualTo(rollouts.read(Map.of(RolloutKind.PLUGIN, first.toString())));
+
+        history.add(NAME, null);
+        history.add(NAME, null);
+        assertThat(history.previous(NAME).orElseThrow()).hasSameBinaryContentAs(second);
+        history.add(NAME, first);
+        assertThat(history.previous(NAME)).isEmpty();
     }
 
     @Test

@@ -1,0 +1,75 @@
+package io.gregor.plugins.internal.trial;
+
+import io.gregor.plugins.internal.jar.PluginFolder;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps what the last two rollouts of each plugin have brought, for {@code plugin:undo}. The files in {@code deploy/}
+ * cannot tell that: on the node where an author edits, they have long been overwritten. Owned by the deployer thread.
+ *
+ * @param folder has {@code NAME.last/FILE} and {@code NAME.previous/FILE}; a removal has no file
+ */
+record RolledOutPlugins(Path folder) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RolledOutPlugins.class);
+
+    /** Notes a rollout of this jar or folder, or with null a removal. One that is repeated counts once. */
+    void add(String name, @Nullable Path plugin) {
+        Path last = place(name, "last");
+        Path previous = place(name, "previous");
+        Path part = place(name, "part");
+        try {
+            Optional<Path> known = content(last);
+            if (digest(known).equals(digest(Optional.ofNullable(plugin)))) {
+                return;
+            }
+            Utils.delete(part.toFile());
+            if (plugin != null) {
+                PluginFolder.copy(plugin, part.resolve(plugin.getFileName()));
+            }
+            Utils.delete(previous.toFile());
+            if (known.isPresent()) {
+                Files.move(last, previous);
+            }
+            if (plugin != null) {
+                Utils.atomicMoveWithFallback(part, last);
+            }
+        } catch (IOException fault) {
+            LOGGER.error(
+                    "plugin:undo on this node may not find the right version: plugin={} reason={}; check the disk of the home",
+                    name,
+                    fault.toString());
+        }
+    }
+
+    /** What the rollout before the last one has brought; empty if there was none, or it was a removal. */
+    Optional<Path> previous(String name) throws IOException {
+        return content(place(name, "previous"));
+    }
+
+    private static Optional<Path> content(Path place) throws IOException {
+        if (!Files.isDirectory(place)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(place)) {
+            return files.findFirst();
+        }
+    }
+
+    private static String digest(Optional<Path> plugin) throws IOException {
+        return plugin.isEmpty() ? "" : PluginFolder.digest(plugin.get());
+    }
+
+    private Path place(String name, String which) {
+        return folder.resolve(URLEncoder.encode(name, StandardCharsets.UTF_8) + "." + which);
+    }
+}
