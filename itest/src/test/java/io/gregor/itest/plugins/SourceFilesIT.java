@@ -61,7 +61,7 @@ class SourceFilesIT {
         WalkThrough.atNode(folder, node.home()).follow(page.replace("127.0.0.1:9092", node.bootstrap()), 3);
     }
 
-    /** Every third save is broken. The last one compiles, but waits for a service that nobody offers. */
+    /** Every third save does not compile. Two further ones do, but have an invalid name and a service that nobody offers. */
     @Test
     void savesUnderLoadLetNoRecordPassAndTheLastGoodOneOutlivesARestart() throws Exception {
         Load.createTopics(node);
@@ -70,12 +70,10 @@ class SourceFilesIT {
         awaitServed(0);
         AtomicBoolean isOver = new AtomicBoolean();
         CompletableFuture<Set<String>> results = Background.supply(() -> resultsUntil(isOver));
-        int good = 0;
         try (Load load = Load.start(node.port(), 16, 0)) {
             for (int i = 1; i <= SAVES; i++) {
                 int number = i;
-                boolean isBroken = i % 3 == 2;
-                good = isBroken ? good : i;
+                boolean isBroken = (SAVES - i) % 3 == 1;
                 load.during("save " + i, () -> {
                     save(number, isBroken ? version(number).replace("key()", "key" + number + "()") : version(number));
                     if (isBroken) {
@@ -102,7 +100,7 @@ class SourceFilesIT {
                 file,
                 StandardCopyOption.REPLACE_EXISTING);
         awaitShown("a filter is invalid");
-        assertThat(writeWithoutKey()).isEqualTo(REASON + " " + good);
+        assertThat(writeWithoutKey()).isEqualTo(REASON + " " + SAVES);
 
         node.stop();
         save(
@@ -113,7 +111,7 @@ class SourceFilesIT {
                                 "@org.osgi.service.component.annotations.Reference Cloneable missing; public void"));
         node.restart();
 
-        assertThat(writeWithoutKey()).isEqualTo(REASON + " " + good);
+        assertThat(writeWithoutKey()).isEqualTo(REASON + " " + SAVES);
         awaitShown("waits for");
     }
 
