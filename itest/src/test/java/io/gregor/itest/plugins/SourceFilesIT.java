@@ -118,8 +118,11 @@ class SourceFilesIT {
     @Test
     void aFileOnTrialIsKeptAsAJar() throws IOException {
         operator.run("topic:create orders");
-        Path source = Files.writeString(folder.resolve("NeedsKey.java"), "package com.example; " + version(1));
+        Path source =
+                Files.writeString(folder.resolve("NeedsKey.java"), version(1).replace("needs-key", "BAD"));
         Folders.protect(folder);
+        assertThat(operator.refusal("plugin:try " + source)).contains("a filter is invalid");
+        Files.writeString(source, "package com.example; " + version(1));
 
         assertThat(operator.run("plugin:try " + source + " --share 100%")).contains("on trial: plugin=NeedsKey");
         operator.run("plugin:keep NeedsKey");

@@ -81,7 +81,10 @@ public interface Updates {
      * @param part the symbolic name of a bundle, or the path of a file in {@code bin/} or {@code lib/}
      * @param effect what users notice; for a restart, why it is needed
      */
-    record Change(String part, Way way, String effect) {}
+    record Change(String part, Way way, String effect) {
+        /** The effect on a plugin that the other release cannot run. */
+        public static final String ENDS = "it ends, because that release runs no source files";
+    }
 
     /** How a part changes. */
     enum Way {

@@ -30,6 +30,9 @@ public interface RolloutKind {
         throw new IllegalArgumentException("kind=" + name() + " has no subject=" + subject);
     }
 
+    /** Notes that this node has kept a change whose rollout it had missed, and perhaps others before that. */
+    default void caughtUp(Change change) {}
+
     /** Checks the change on this node, and changes nothing. */
     Candidate prepare(Change change, RolloutTerms terms);
 }

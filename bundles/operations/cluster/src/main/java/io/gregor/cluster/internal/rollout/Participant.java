@@ -172,6 +172,7 @@ final class Participant {
         Status missed = new Status(revision.rollout(), change.title(), sender, false, false, "");
         try {
             String effect = apply(host.kind(change.kind()).prepare(change, revision.terms()));
+            host.kind(change.kind()).caughtUp(change);
             catchUp.revisions().add(revision);
             status = missed.asKept().ended("caught up from node " + sender + ": " + effect);
             journal.add(revision.terms().who(), status);

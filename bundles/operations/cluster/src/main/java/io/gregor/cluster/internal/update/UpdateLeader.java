@@ -37,7 +37,7 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
         boolean hasWarnings;
         try {
             plan = survey.plan();
-            hasWarnings = plan.byRestart() && warn(plan);
+            hasWarnings = plan.byRestart() && warn(plan, survey);
         } catch (RuntimeException refused) {
             note(order, survey.before, "", Journal.State.REFUSED, CallFaults.refusal(refused));
             return new Result(End.FAILED, CallFaults.refusal(refused));
@@ -88,14 +88,16 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
     }
 
     /** Returns whether the operator must confirm. Older nodes need no confirmation, since every upgrade has them. */
-    private boolean warn(ClusterPlan plan) {
+    private boolean warn(ClusterPlan plan, UpdateSurvey survey) {
         boolean hasWarnings = false;
         for (int node : plan.needed()) {
             boolean isChecked = calls.requireStart(node, plan.order(), progress);
             RestartCall.State state = calls.send(node, RestartCall.WARNINGS);
             progress.warn(node, state.notes());
             progress.warn(node, Objects.requireNonNullElse(state.unchecked(), List.of()));
-            hasWarnings |= !isChecked || !state.notes().isEmpty();
+            List<String> ending = survey.endingPlugins(node);
+            progress.warn(node, ending);
+            hasWarnings |= !isChecked || !state.notes().isEmpty() || !ending.isEmpty();
         }
         return hasWarnings;
     }

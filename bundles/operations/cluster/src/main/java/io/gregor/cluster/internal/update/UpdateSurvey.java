@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.osgi.framework.Version;
 
 /** Has all nodes do a dry run, and makes the plan. It throws if one refuses. Owned by the leading thread. */
@@ -149,5 +150,14 @@ final class UpdateSurvey {
                         .append(": ")
                         .append(parts));
         progress.say(node, line.toString());
+    }
+
+    /** A warning for each plugin that a node would lose. */
+    List<String> endingPlugins(int node) {
+        return Stream.ofNullable(dryRuns.get(node))
+                .flatMap(answer -> answer.last().changes().stream())
+                .filter(change -> change.effect().equals(Change.ENDS))
+                .map(change -> "plugin=" + change.part() + ": " + change.effect())
+                .toList();
     }
 }

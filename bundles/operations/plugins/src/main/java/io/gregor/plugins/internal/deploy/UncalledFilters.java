@@ -33,7 +33,7 @@ public final class UncalledFilters {
     }
 
     /** Refuses a staged version whose filter can never work. If that fails closed, its topics would not be served. */
-    void checkValid(PluginBundle staged) throws RefusedChangeException {
+    public void checkValid(PluginBundle staged) throws RefusedChangeException {
         List<String> invalid = dispatchers.invalidFilters(staged.toString());
         if (!invalid.isEmpty()) {
             throw new RefusedChangeException(

@@ -82,8 +82,8 @@ public final class PluginRollouts implements RolloutKind {
                 .previous(name)
                 .orElseThrow(() -> new RefusedChangeException(
                         "this node has no version of plugin=" + name + " from the rollout before the last one",
-                        "take a first rollout back with plugin:remove " + name + " --cluster, or give plugin:rollout"
-                                + " the earlier file")));
+                        "if this broker has missed a rollout, run plugin:undo on another; take a first rollout back with plugin:remove "
+                                + name + " --cluster")));
     }
 
     private Change readRemoval(String name) throws RefusedChangeException {
@@ -110,6 +110,11 @@ public final class PluginRollouts implements RolloutKind {
             }
             return PluginRemoval.change(name);
         });
+    }
+
+    @Override
+    public void caughtUp(Change change) {
+        deployer.submit(() -> rolledOut.forgetPrevious(change.content().getOrDefault(Change.SUBJECT, "")), () -> {});
     }
 
     private Change readLive(String name) throws RefusedChangeException, IOException {

@@ -44,11 +44,24 @@ record RolledOutPlugins(Path folder) {
                 Utils.atomicMoveWithFallback(part, last);
             }
         } catch (IOException fault) {
-            LOGGER.error(
-                    "plugin:undo on this node may not find the right version: plugin={} reason={}; check the disk of the home",
-                    name,
-                    fault.toString());
+            report(name, fault);
         }
+    }
+
+    /** A node that has missed rollouts does not know which came before the last one. */
+    void forgetPrevious(String name) {
+        try {
+            Utils.delete(place(name, "previous").toFile());
+        } catch (IOException fault) {
+            report(name, fault);
+        }
+    }
+
+    private static void report(String name, IOException fault) {
+        LOGGER.error(
+                "plugin:undo on this node may not find the right version: plugin={} reason={}; check the disk of the home",
+                name,
+                fault.toString());
     }
 
     /** What the rollout before the last one has brought; empty if there was none, or it was a removal. */

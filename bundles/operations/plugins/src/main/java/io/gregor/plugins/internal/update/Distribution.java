@@ -93,6 +93,10 @@ record Distribution(Path directory, Version version) {
         }
     }
 
+    boolean hasCompiler() {
+        return Files.isDirectory(directory.resolve(COMPILER));
+    }
+
     boolean isBundle(Path file) {
         return file.startsWith(directory.resolve("bundles")) && name(file).endsWith(".jar");
     }

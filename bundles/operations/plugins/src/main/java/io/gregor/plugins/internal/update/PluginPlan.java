@@ -7,6 +7,7 @@ import io.gregor.internal.plugin.Updates.Way;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.ShippedJars;
 import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,9 +22,10 @@ import java.util.stream.Stream;
  *
  * @param renewed with their jars in the other release
  * @param leftAlone the names of those that the operator has built
+ * @param ending the plugins that are source files, if the other release has no compiler
  */
-record PluginPlan(Map<PluginBundle, Path> renewed, List<String> leftAlone) {
-    static final PluginPlan NONE = new PluginPlan(Map.of(), List.of());
+record PluginPlan(Map<PluginBundle, Path> renewed, List<String> leftAlone, List<String> ending) {
+    static final PluginPlan NONE = new PluginPlan(Map.of(), List.of(), List.of());
 
     static PluginPlan between(Distribution running, Distribution next, Deployment deployment) throws IOException {
         Map<PluginBundle, Path> renewed = new LinkedHashMap<>();
@@ -42,7 +44,12 @@ record PluginPlan(Map<PluginBundle, Path> renewed, List<String> leftAlone) {
                 renewed.put(plugin, jar.get());
             }
         }
-        return new PluginPlan(renewed, leftAlone);
+        List<String> ending = deployment.shown().stream()
+                .filter(one -> !next.hasCompiler() && one == deployment.serving(one.name()))
+                .filter(one -> DeployFolder.isSource(one.file()))
+                .map(PluginBundle::name)
+                .toList();
+        return new PluginPlan(renewed, leftAlone, ending);
     }
 
     private static Path source(PluginBundle plugin, Distribution running) {
@@ -52,8 +59,11 @@ record PluginPlan(Map<PluginBundle, Path> renewed, List<String> leftAlone) {
     }
 
     Stream<Change> changes() {
-        return renewed.keySet().stream()
-                .map(one -> new Change(one.name(), Way.LIVE, "the plugin follows the release; its counts start again"));
+        return Stream.concat(
+                ending.stream().map(name -> new Change(name, Way.RESTART, Change.ENDS)),
+                renewed.keySet().stream()
+                        .map(one -> new Change(
+                                one.name(), Way.LIVE, "the plugin follows the release; its counts start again")));
     }
 
     /** Continues the outcome of the update; empty if there is nothing to say. */

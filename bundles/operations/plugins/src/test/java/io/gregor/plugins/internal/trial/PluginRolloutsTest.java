@@ -76,6 +76,20 @@ class PluginRolloutsTest {
     }
 
     @Test
+    void aNodeThatHasMissedRolloutsLeavesTheUndoToAnother() throws IOException {
+        Path jar = framework.jar(framework.next(NAME));
+        new RolledOutPlugins(home.resolve("rolled-out")).add(NAME, jar);
+        Change removal = PluginRemoval.change(NAME);
+        rollouts.prepare(removal, TERMS).keep();
+        assertThat(rollouts.read(Map.of(RolloutKind.UNDO, NAME)).title()).startsWith(NAME);
+
+        rollouts.caughtUp(removal);
+
+        assertThatThrownBy(() -> rollouts.read(Map.of(RolloutKind.UNDO, NAME)))
+                .hasMessageContaining("run plugin:undo on another");
+    }
+
+    @Test
     void removalOfAMistypedNameIsRefused() {
         assertThatThrownBy(() -> rollouts.read(Map.of(RolloutKind.REMOVAL, NAME)))
                 .hasMessageContaining("no plugin on this node");
