@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.api.RequestHandler;
+import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.plugins.internal.code.ClassSurvey;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
@@ -72,12 +73,16 @@ public final class IdlePlugins {
         }
     }
 
-    /** Names a class whose author has forgotten to make it a component, although other parts of the bundle run. */
+    /**
+     * Names a class whose author has forgotten to make it a component, although other parts of the bundle run. It reads every
+     * class, so it leaves out the release's own plugins, which would slow each start.
+     */
     Optional<RefusedChangeException> forgottenClass(PluginBundle plugin) {
         Bundle bundle = plugin.bundle();
         PluginCode code = plugin.code();
         if (bundle == null
                 || code == null
+                || plugin.origin() == Origin.RUNNING_RELEASE
                 || !has(bundle, "Service-Component")
                 || has(bundle, Constants.BUNDLE_ACTIVATOR)) {
             return Optional.empty();

@@ -16,7 +16,8 @@ import org.apache.kafka.common.utils.Time;
 /**
  * The source files that were saved or deleted, and are not handled yet. They are compiled one at a time, while the deployer
  * goes on with its other work. Many editors save by renaming or deleting the file first, so a missing file counts as
- * deleted only after a while. It also waits for the others, of which one may be the same file under a new name. Owned by the deployer thread.
+ * deleted only after a while. A deletion also waits until the other files are compiled, because one of them may be the same
+ * plugin under a new name. Owned by the deployer thread.
  */
 final class PendingSources {
     static final long MISSING_MS = 2_000;
@@ -57,7 +58,7 @@ final class PendingSources {
                 .toList();
     }
 
-    /** Gives up the next file that is compiled, or if none is left, those that have stayed away. */
+    /** Passes the oldest file to {@code compiled} once it is ready. If none waits, passes those that stay missing to {@code deleted}. */
     void poll(Consumer<Path> compiled, Consumer<Path> deleted) {
         long nowMs = time.hiResClockMs();
         List<Path> present = oldestFirst.keySet().stream().filter(Files::exists).toList();

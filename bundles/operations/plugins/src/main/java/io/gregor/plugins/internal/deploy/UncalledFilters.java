@@ -5,6 +5,7 @@ import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
@@ -32,8 +33,14 @@ public final class UncalledFilters {
         this.config = config;
     }
 
-    /** Refuses a staged version whose filter can never work. If that fails closed, its topics would not be served. */
-    public void checkValid(PluginBundle staged) throws RefusedChangeException {
+    /**
+     * Refuses a staged version that has an invalid filter, which could close its topics. Filters are known only by their
+     * plugin's name and version, so the check is left out if the serving version may have an invalid one itself.
+     */
+    public void checkValid(PluginBundle staged, @Nullable PluginBundle serving) throws RefusedChangeException {
+        if (serving != null && serving.state() != State.LIVE) {
+            return;
+        }
         List<String> invalid = dispatchers.invalidFilters(staged.toString());
         if (!invalid.isEmpty()) {
             throw new RefusedChangeException(

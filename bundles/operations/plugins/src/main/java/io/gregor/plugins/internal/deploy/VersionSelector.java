@@ -196,9 +196,7 @@ final class VersionSelector {
         PluginBundle previous = all.serving();
         if (previous != null && !previous.isFileGone()) {
             parts.idlePlugins().checkReplacement(next, previous);
-            if (previous.state() == State.LIVE) {
-                parts.uncalledFilters().checkValid(next);
-            }
+            parts.uncalledFilters().checkValid(next, previous);
         }
         var unused = prepareClasses(all, next).commit();
         next.times().done("ready", time.nanoseconds());

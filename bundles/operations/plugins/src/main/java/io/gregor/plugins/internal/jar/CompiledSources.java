@@ -33,7 +33,7 @@ public final class CompiledSources {
     private final Compilation.Starter compiler;
     private final Time time;
 
-    /** The one that nobody waits for. */
+    /** The compilation that {@link #compileAhead} has started in the background, if any. */
     private @Nullable Compilation ahead;
 
     /**
@@ -100,7 +100,7 @@ public final class CompiledSources {
         }
     }
 
-    /** A version that a restart would lose must not replace one that it would bring back. */
+    /** Refuses a bundle that cannot be stored, because a restart would silently go back to the version before it. */
     private void storeNext(Path source, Path bundle) throws RefusedChangeException {
         try {
             Files.deleteIfExists(next(source));
@@ -159,14 +159,14 @@ public final class CompiledSources {
         }
     }
 
-    /** Likewise for the files that were deleted while the node was down. */
+    /** Retires the bundles of the source files that were deleted while the node was down. */
     public void tidy() {
         for (String name : Objects.requireNonNullElse(deploy.compiled().toFile().list(), new String[0])) {
             forget(deploy.folder().resolve(name.replaceFirst("\\.(jar|next)$", ".java")));
         }
     }
 
-    /** A copy, so that a crash never leaves a source file without its last good version. */
+    /** Keeps the last good jar as the previous one. It copies, so that a crash never leaves a source file without its last good version. */
     private void retire(Path source) throws IOException {
         if (Files.exists(deploy.compiled(source))) {
             Path previous = deploy.compiled().resolve(DeployFolder.className(source) + ".previous");

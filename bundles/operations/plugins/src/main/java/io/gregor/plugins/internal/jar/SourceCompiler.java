@@ -19,8 +19,9 @@ import org.osgi.framework.Constants;
  *
  * @param release the running release; empty if the node does not run from a distribution
  */
-record SourceCompiler(Supplier<Optional<Release>> release) implements Compilation.Starter {
-    private static final String LIBRARIES = "lib/compiler";
+public record SourceCompiler(Supplier<Optional<Release>> release) implements Compilation.Starter {
+    /** The folder of a distribution that has the compiler's jars. */
+    public static final String LIBRARIES = "lib/compiler";
 
     /** What a source file can import. */
     private static final List<String> API = List.of(
@@ -49,6 +50,11 @@ record SourceCompiler(Supplier<Optional<Release>> release) implements Compilatio
     /** The rest of the node's environment may have secrets, and options that start an agent in every JVM. */
     private static final Set<String> ENVIRONMENT = Set.of("LANG", "LC_ALL", "LC_CTYPE", "LD_LIBRARY_PATH");
 
+    /** Whether a distribution can compile source files. */
+    public static boolean isIn(Path distribution) {
+        return Files.isDirectory(distribution.resolve(LIBRARIES));
+    }
+
     @Override
     public String stamp(SourceFile source) {
         return source.digest() + " " + release.get().map(Release::version).orElse("");
@@ -64,7 +70,7 @@ record SourceCompiler(Supplier<Optional<Release>> release) implements Compilatio
         }
         Path distribution = release.get()
                 .map(Release::directory)
-                .filter(found -> Files.isDirectory(found.resolve(LIBRARIES)))
+                .filter(SourceCompiler::isIn)
                 .orElseThrow(() -> new RefusedChangeException(
                         "the node's distribution has no " + LIBRARIES, "run it from a whole one, or deploy a jar"));
         List<String> command = new ArrayList<>(List.of(java.resolve("bin/java").toString()));

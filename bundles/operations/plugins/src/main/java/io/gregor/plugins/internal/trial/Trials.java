@@ -158,9 +158,7 @@ public final class Trials {
                 Bundle live = previous == null ? null : previous.bundle();
                 List<OfferedService> ofLive = live == null ? List.of() : OfferedService.of(live);
                 trial.rules().eligibility().check(OfferedService.of(bundle), ofLive, others(bundle));
-                if (previous == null || previous.state() == State.LIVE) {
-                    parts.uncalledFilters().checkValid(trial.plugin());
-                }
+                parts.uncalledFilters().checkValid(trial.plugin(), previous);
                 serve(trial);
             }
         } catch (RefusedChangeException why) {

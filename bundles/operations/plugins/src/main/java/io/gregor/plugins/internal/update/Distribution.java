@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.update;
 import io.gregor.internal.plugin.Updates.Release;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.jar.SourceCompiler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +27,6 @@ record Distribution(Path directory, Version version) {
 
     /** It is copied with a release. Its jars are no parts, since only the enabled ones count: see {@link PluginPlan}. */
     private static final String PLUGINS = "plugins";
-
-    /** Its jars are no parts either: the node starts a new process with the running release's for each source file. */
-    private static final String COMPILER = "lib/compiler";
 
     private static final Pattern LAUNCHER = Pattern.compile("launcher-(\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})(\\D.*)?\\.jar");
     private static final Pattern CLASS_ARCHIVE = Pattern.compile("classes-\\w+\\.jsa.*");
@@ -65,14 +63,17 @@ record Distribution(Path directory, Version version) {
         return all;
     }
 
-    /** Its files by a name that is the same in every release: that of a bundle, or a path without a version. */
+    /**
+     * Its files by a name that is the same in every release: that of a bundle, or a path without a version. The compiler's
+     * jars are left out, because each compilation starts a new process with those of the running release.
+     */
     Map<String, Path> parts() throws RefusedChangeException, IOException {
         Map<String, Path> parts = new TreeMap<>();
         for (Path file : code()) {
             Path path = directory.relativize(file);
             if (Files.isRegularFile(file)
                     && !path.startsWith(PLUGINS)
-                    && !path.startsWith(COMPILER)
+                    && !path.startsWith(SourceCompiler.LIBRARIES)
                     && parts.put(partName(file, path), file) != null) {
                 throw new RefusedChangeException(
                         "it has two versions of file=" + path, "unpack the release into an empty folder");
@@ -91,10 +92,6 @@ record Distribution(Path directory, Version version) {
             throw new RefusedChangeException(
                     "file=" + path + " is damaged: " + damaged.getMessage(), "get and unpack the release again");
         }
-    }
-
-    boolean hasCompiler() {
-        return Files.isDirectory(directory.resolve(COMPILER));
     }
 
     boolean isBundle(Path file) {

@@ -6,6 +6,7 @@ import io.gregor.internal.plugin.Updates.Change;
 import io.gregor.internal.plugin.Updates.Way;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.ShippedJars;
+import io.gregor.plugins.internal.jar.SourceCompiler;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
@@ -45,7 +46,7 @@ record PluginPlan(Map<PluginBundle, Path> renewed, List<String> leftAlone, List<
             }
         }
         List<String> ending = deployment.shown().stream()
-                .filter(one -> !next.hasCompiler() && one == deployment.serving(one.name()))
+                .filter(one -> !SourceCompiler.isIn(next.directory()) && one == deployment.serving(one.name()))
                 .filter(one -> DeployFolder.isSource(one.file()))
                 .map(PluginBundle::name)
                 .toList();

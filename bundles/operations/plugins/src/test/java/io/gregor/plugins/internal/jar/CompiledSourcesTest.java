@@ -135,6 +135,8 @@ class CompiledSourcesTest {
 
         assertThat(intake.compileAhead(file)).isTrue();
         assertThatThrownBy(this::version).hasMessage("the compiler has not finished: limitMs=60000");
+        assertThat(home.resolve("work")).isEmptyDirectory();
+        assertThat(file).hasContent(HANGS);
         await().until(() -> !processes.get(0).isAlive());
     }
 

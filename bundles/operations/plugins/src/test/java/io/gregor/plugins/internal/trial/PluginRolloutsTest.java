@@ -76,6 +76,21 @@ class PluginRolloutsTest {
     }
 
     @Test
+    void aRolloutThatCannotBeStoredDeletesNoEarlierOne() throws IOException {
+        RolledOutPlugins history = new RolledOutPlugins(home.resolve("rolled-out"));
+        Path first = framework.jar(framework.next(NAME));
+        Path second = framework.jar(framework.next(NAME + ".other"));
+        history.add(NAME, first);
+        history.add(NAME, second);
+
+        history.add(NAME, home.resolve("unreadable.jar"));
+
+        assertThat(history.previous(NAME).orElseThrow()).hasSameBinaryContentAs(first);
+        history.add(NAME, null);
+        assertThat(history.previous(NAME).orElseThrow()).hasSameBinaryContentAs(second);
+    }
+
+    @Test
     void aNodeThatHasMissedRolloutsLeavesTheUndoToAnother() throws IOException {
         Path jar = framework.jar(framework.next(NAME));
         new RolledOutPlugins(home.resolve("rolled-out")).add(NAME, jar);
