@@ -20,8 +20,8 @@ import java.util.Objects;
  * @param path where it is
  */
 public record SocketFile(Path path) {
-    /** {@code sun_path} has 108 bytes on Linux, the last one for the end of the string. */
-    static final int PATH_LIMIT_BYTES = 107;
+    /** {@code sun_path} has 108 bytes on Linux and 104 on macOS, of which Java leaves two unused. */
+    static final int PATH_LIMIT_BYTES = "Linux".equals(System.getProperty("os.name")) ? 106 : 102;
 
     private static final int BACKLOG = 128;
 

@@ -58,6 +58,16 @@ class SocketFileTest {
                 .hasMessageContaining("is a link");
     }
 
+    @Test
+    void theLongestPathIsBoundAndALongerOneIsExplained() throws IOException {
+        String name = "s".repeat(SocketFile.PATH_LIMIT_BYTES - (home + "/").length());
+
+        new SocketFile(home.resolve(name)).bind().close();
+
+        assertThatThrownBy(new SocketFile(home.resolve(name + "s"))::bind)
+                .hasMessageContaining("choose a --home with a shorter path");
+    }
+
     private static String mode(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
