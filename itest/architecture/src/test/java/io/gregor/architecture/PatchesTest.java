@@ -152,7 +152,7 @@ class PatchesTest {
 
     private static Path engineJar() throws IOException {
         try (Stream<Path> files = Files.list(Project.ROOT.resolve("bundles/base/engine/target"))) {
-            return files.filter(file -> file.getFileName().toString().matches("engine-.*\\.jar"))
+            return files.filter(file -> file.getFileName().toString().matches("engine-.*(?<!-sources)\\.jar"))
                     .findFirst()
                     .orElseThrow();
         }
