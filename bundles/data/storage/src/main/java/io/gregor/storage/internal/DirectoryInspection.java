@@ -118,6 +118,8 @@ record DirectoryInspection(Path directory, TopicsImage topics, int threads) {
             checkLog(folder, topic);
             if (isCurrent && Files.notExists(folder.resolve(SmallFiles.PARTITION_METADATA))) {
                 UnfinishedLogs.deleteIfEmpty(folder);
+            } else {
+                removeUnusedEpoch(folder);
             }
             return true;
         }
@@ -149,6 +151,14 @@ record DirectoryInspection(Path directory, TopicsImage topics, int threads) {
                 SmallFiles::parseLeaderEpochs,
                 "delete it, and also .kafka_cleanshutdown and " + RECOVERY_POINTS + " in " + directory
                         + "; the next start then rebuilds it from the records");
+    }
+
+    private static void removeUnusedEpoch(Path folder) {
+        try {
+            UnusedEpochs.removeFrom(folder);
+        } catch (IOException fault) {
+            LOGGER.debug("epochs are left to the loading of the log: folder={}", folder, fault);
+        }
     }
 
     /** A folder without segments is no log. One with the id of an existing topic is a copy under another name. */

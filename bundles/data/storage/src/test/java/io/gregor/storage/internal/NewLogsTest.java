@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewLogsTest {
     private static final String ID = "t-0/partition.metadata";
+    private static final String EPOCHS = "t-0/leader-epoch-checkpoint";
 
     @TempDir
     Path home;
@@ -113,6 +115,38 @@ class NewLogsTest {
         started().close();
 
         assertThat(directory).isDirectoryRecursivelyContaining("glob:**-stray/" + name);
+    }
+
+    @Test
+    void aStartRemovesTheEpochOfAnEmptyLogWithoutReplacingTheFile() throws Exception {
+        try (LogStore store = started()) {
+            TestLogs.create(store).assignEpochStartOffset(0, 0);
+        }
+        Path before = Files.createLink(home.resolve("before"), directory.resolve(EPOCHS));
+
+        started().close();
+        try (LogStore store = started()) {
+            assertThat(store.manager().getLog(TestLogs.PARTITION).orElseThrow().latestEpoch())
+                    .isEmpty();
+        }
+
+        assertThat(Files.isSameFile(before, directory.resolve(EPOCHS))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 7})
+    void aLogWithARecordInAnySegmentKeepsItsEpoch(long offset) throws Exception {
+        try (LogStore store = started()) {
+            UnifiedLog log = TestLogs.create(store);
+            log.assignEpochStartOffset(0, 0);
+            log.roll(Optional.of(offset));
+            SimpleRecord record = new SimpleRecord(System.currentTimeMillis(), new byte[1]);
+            log.appendAsFollower(MemoryRecords.withRecords(offset, Compression.NONE, 0, record), 0);
+        }
+
+        started().close();
+
+        assertThat(directory.resolve(EPOCHS)).hasContent("0\n1\n0 0");
     }
 
     private void loseTheId() throws Exception {
