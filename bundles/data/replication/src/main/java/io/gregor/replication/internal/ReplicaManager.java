@@ -25,6 +25,7 @@ import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.logdir.DirectoryMoves;
 import io.gregor.replication.internal.partition.BrokerContext;
 import io.gregor.replication.internal.partition.IsrUpdater;
+import io.gregor.replication.internal.partition.NewLeaders;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.Partitions;
 import io.gregor.replication.internal.partition.Purgatories;
@@ -93,6 +94,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     private final DirectoryMoves moves;
     private final ReplicaFetcherManager fetchers;
     private final LeadershipChanges changes;
+    private final NewLeaders newLeaders;
     private final RecordAppender appender;
     private final FetchReader reader;
     private final SessionFetches sessionFetches;
@@ -144,6 +146,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
                 metadata::currentImage,
                 leaders);
         changes = new LeadershipChanges(broker, partitions, highWatermarks, assignments, moves, fetchers, metrics);
+        newLeaders = new NewLeaders(partitions, logs.scheduler(), NewLeaders.MAX_WAITING);
         appender = new RecordAppender(broker, partitions);
         isrUpdater = new IsrUpdater(broker, channels, brokerEpoch, metrics);
         followerChecks = new FollowerChecks(partitions, isrUpdater);
@@ -198,9 +201,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     /** Applies a topics delta to this broker's partitions. */
     public void apply(TopicsDelta delta) {
+        newLeaders.pause(); // the file system makes each new log wait for the syncs of others
         changes.apply(delta);
-        if (delta.localChanges(broker.id()).electedLeaders().values().stream()
-                .anyMatch(led -> led.partition().replicas.length > 1)) {
+        var elected = delta.localChanges(broker.id()).electedLeaders();
+        newLeaders.resume(elected.keySet());
+        if (elected.values().stream().anyMatch(led -> led.partition().replicas.length > 1)) {
             reader.elected();
         }
     }
@@ -217,6 +222,9 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
      */
     public void start() {
         partitions.all().forEach(isrUpdater::resubmit);
+        // a predecessor has dropped its queue
+        newLeaders.resume(
+                partitions.all().stream().map(Partition::topicPartition).toList());
         everyHalfLagTime("isr-expiration", this::checkFollowers);
         // a task of its own, since it waits while a metadata change creates logs
         everyHalfLagTime("log-admission", this::admitWaiting);
@@ -243,6 +251,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
 
     /** Like {@link #close()}. While the node runs, the queued deletions of remote segments go on. */
     public void close(boolean isNodeRunning) {
+        newLeaders.pause();
         failureWatch.run();
         tasks.forEach(task -> task.cancel(false));
         isrUpdater.close();

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 /** The partitions of the fixture begin in leader epoch 5. */
 class EpochCheckpointTest extends ReplicaManagerFixture {
     @Test
-    void epochWithoutRecordsIsKnownButNotWritten() {
+    void epochOfAnIdlePartitionIsKnownButNotWritten() {
         broker.produce(ONE, ALONE, records("a"));
+        broker.clock.skip(60_000);
 
         broker.apply(change(ALONE).setLeader(1));
 
@@ -39,6 +40,7 @@ class EpochCheckpointTest extends ReplicaManagerFixture {
     @Test
     void firstRecordOfAnEpochWritesIt() {
         broker.produce(ONE, ALONE, records("a"));
+        broker.clock.skip(60_000);
         broker.apply(change(ALONE).setLeader(1));
         broker.apply(change(ALONE).setLeader(1));
 

@@ -76,12 +76,12 @@ final class TestBroker implements AutoCloseable {
     private final List<File> directories = new ArrayList<>();
     private final List<Consumer<String>> takeOffline = new ArrayList<>();
     private final KRaftMetadataCache metadata = new KRaftMetadataCache(ID, () -> KRaftVersion.KRAFT_VERSION_1);
-    private final KafkaScheduler scheduler = new KafkaScheduler(1);
     private final BrokerTopicStats stats;
     private final LogDirFailureChannel failures = new LogDirFailureChannel(2);
     private final LogManager manager;
     private final IncompleteReplicas incomplete;
     final Queue<ControllerRequest> toController = new ConcurrentLinkedQueue<>();
+    final KafkaScheduler scheduler = new KafkaScheduler(1);
     final ReplicaManager replicas;
     final SkippingClock clock = new SkippingClock();
     volatile @Nullable ReplicationQuotas quotas;

@@ -3,12 +3,13 @@ package io.gregor.replication.internal.partition;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
 import org.apache.kafka.storage.internals.log.EpochEntry;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Keeps a leader's new epoch out of {@code leader-epoch-checkpoint} until a record follows. Before that the entry
+ * Keeps a leader's new epoch out of {@code leader-epoch-checkpoint} until a record is near. Without one the entry
  * protects nothing: loading a log removes the epochs that start at its end. Kafka's cache has no public method that
  * adds an entry without syncing the file. Shared: any thread that holds the partition's lock.
  */
@@ -16,8 +17,12 @@ final class EpochCheckpoint {
     private static final MethodHandle ASSIGN = method("assign", MethodType.methodType(boolean.class, EpochEntry.class));
     private static final MethodHandle WRITE = method("writeToFile", MethodType.methodType(void.class));
 
-    /** Whether the cache may have an epoch that the file lacks. */
+    private static final long IDLE_AFTER_MS = 60_000;
+
+    /** Whether the file may differ from the cache. */
     private volatile boolean isBehind;
+
+    private volatile long idleFromMs = Long.MIN_VALUE;
 
     /** Continues after a predecessor. */
     void inherit(boolean wasBehind) {
@@ -26,6 +31,26 @@ final class EpochCheckpoint {
 
     boolean isBehind() {
         return isBehind;
+    }
+
+    void noteAppend(long nowMs) {
+        idleFromMs = nowMs + IDLE_AFTER_MS;
+    }
+
+    /**
+     * Whether to write ahead of the first record: for a new partition, or one that is in use. An idle one would pay for
+     * each election, and again when the next start removes the epoch.
+     */
+    boolean isDue(int leaderEpoch, long nowMs) {
+        return isBehind && (leaderEpoch == LeaderAndIsr.INITIAL_LEADER_EPOCH || nowMs < idleFromMs);
+    }
+
+    /**
+     * The leader resigns from an epoch without records, which the file may have. A truncation removes it from the file
+     * only in the background, and records of an earlier epoch may take its offsets. The caller holds the write lock.
+     */
+    void abandonEpoch() {
+        isBehind = true;
     }
 
     /** Starts an epoch at the end of the log, in memory. The caller holds the write lock. */

@@ -6,6 +6,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.server.util.Scheduler;
+import org.apache.kafka.storage.internals.checkpoint.PartitionMetadataFile;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,18 +51,21 @@ public final class FirstAppends {
         for (int i = 0; i < threads; i++) {
             var unused = scheduler.scheduleOnce("leader-epochs", () -> {
                 for (Partition partition = waiting.poll(); partition != null; partition = waiting.poll()) {
-                    write(partition);
+                    prepareLog(partition);
                 }
             });
         }
     }
 
-    private static void write(Partition partition) {
+    /** Does the work on the disk that the next append would wait for, if this broker still leads. */
+    static void prepareLog(Partition partition) {
         partition.readLock().lock();
         try {
             UnifiedLog log = partition.leaderLog();
             if (log != null) {
-                partition.beforeAppend(log);
+                // first, because a crash must not leave an epoch without a topic id: such a log is kept as stray
+                log.partitionMetadataFile().ifPresent(PartitionMetadataFile::maybeFlush);
+                partition.prepare(log);
             }
         } catch (KafkaStorageException e) {
             LOGGER.debug("the append meets this fault again: partition={}", partition.topicPartition(), e);

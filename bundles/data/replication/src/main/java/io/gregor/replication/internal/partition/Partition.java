@@ -96,7 +96,18 @@ public final class Partition implements TopicPartitionLog {
         return epochCheckpoint.isBehind();
     }
 
+    /** Whether the next append has to wait for the disk, and is likely to come soon. */
+    boolean expectsFirstRecord() {
+        return epochCheckpoint.isDue(leadership.leaderEpoch(), broker.time().milliseconds());
+    }
+
     void beforeAppend(UnifiedLog target) {
+        epochCheckpoint.noteAppend(broker.time().milliseconds());
+        prepare(target);
+    }
+
+    /** Returns when the log may get a record. The caller holds the read or the write lock. */
+    void prepare(UnifiedLog target) {
         epochCheckpoint.beforeAppend(target);
         indexPages.beforeAppend(target);
     }
@@ -239,6 +250,10 @@ public final class Partition implements TopicPartitionLog {
             }
             failed = false;
             boolean isNewEpoch = registration.leaderEpoch > leadership.leaderEpoch();
+            UnifiedLog led = leaderLog();
+            if (led != null && led.logEndOffset() == leadership.epochStartOffset()) {
+                epochCheckpoint.abandonEpoch();
+            }
             leadership = Leadership.follower(registration);
             replicas.follow(registration);
             UnifiedLog own = ensureLog(isNew, checkpoints, directory);
