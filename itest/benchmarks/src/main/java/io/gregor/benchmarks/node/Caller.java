@@ -72,11 +72,24 @@ final class Caller implements AutoCloseable {
             node.pid();
             return Optional.empty();
         }
+        return retriableError(request, response) == Errors.NONE ? Optional.of(response.data()) : Optional.empty();
+    }
+
+    /** The response, which may have errors that a client would retry. */
+    ApiMessage callAllowingRetriable(Request request) throws IOException {
+        send(request);
+        AbstractResponse response = read(request);
+        retriableError(request, response);
+        return response.data();
+    }
+
+    /** Throws for an error that a client would not retry. */
+    private static Errors retriableError(Request request, AbstractResponse response) {
         Errors error = Request.error(response);
         if (error != Errors.NONE && !(error.exception() instanceof RetriableException)) {
             throw new IllegalStateException("a request failed: error=" + error + " " + request);
         }
-        return error == Errors.NONE ? Optional.of(response.data()) : Optional.empty();
+        return error;
     }
 
     /** Repeats the request until it succeeds. */

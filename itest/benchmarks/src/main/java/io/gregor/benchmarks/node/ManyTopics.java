@@ -4,6 +4,7 @@ import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Steps;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /** Topics of 50 partitions each, with one replica. Immutable. */
@@ -55,21 +58,35 @@ record ManyTopics(String prefix, int partitions) {
                         .allMatch(directory -> directory.toString().endsWith("-delete")));
     }
 
-    /** Writes one record to each partition, with one request for each topic. */
-    void writeToEach(Caller caller) throws IOException {
-        for (Map.Entry<String, Integer> topic : sizes().entrySet()) {
-            ProduceRequestData body =
-                    new ProduceRequestData().setAcks((short) Request.ACKS_ALL).setTimeoutMs(TIMEOUT_MS);
-            body.topicData()
-                    .add(new ProduceRequestData.TopicProduceData()
-                            .setName(topic.getKey())
-                            .setPartitionData(IntStream.range(0, topic.getValue())
-                                    .mapToObj(index -> new ProduceRequestData.PartitionProduceData()
-                                            .setIndex(index)
-                                            .setRecords(Request.SMALL_BATCH))
-                                    .toList()));
-            caller.call(new Request(caller.node(), 11, body));
-        }
+    /** Writes one record to each partition, topic by topic. Like a producer, it retries those that are not ready. */
+    void writeToEach(Caller caller) throws Exception {
+        Map<String, List<Integer>> unwritten = new HashMap<>();
+        sizes().forEach((name, size) ->
+                unwritten.put(name, IntStream.range(0, size).boxed().toList()));
+        await("first records", name -> {
+            unwritten.put(name, write(caller, name, unwritten.get(name)));
+            return unwritten.get(name).isEmpty();
+        });
+    }
+
+    /** Returns the partitions that have refused their record. */
+    private static List<Integer> write(Caller caller, String topic, List<Integer> indexes) throws IOException {
+        ProduceRequestData body =
+                new ProduceRequestData().setAcks((short) Request.ACKS_ALL).setTimeoutMs(TIMEOUT_MS);
+        body.topicData()
+                .add(new ProduceRequestData.TopicProduceData()
+                        .setName(topic)
+                        .setPartitionData(indexes.stream()
+                                .map(index -> new ProduceRequestData.PartitionProduceData()
+                                        .setIndex(index)
+                                        .setRecords(Request.SMALL_BATCH))
+                                .toList()));
+        var response = (ProduceResponseData) caller.callAllowingRetriable(new Request(caller.node(), 11, body));
+        return response.responses().stream()
+                .flatMap(one -> one.partitionResponses().stream())
+                .filter(partition -> partition.errorCode() != Errors.NONE.code())
+                .map(ProduceResponseData.PartitionProduceResponse::index)
+                .toList();
     }
 
     /** Waits until Metadata names a leader for every partition. */

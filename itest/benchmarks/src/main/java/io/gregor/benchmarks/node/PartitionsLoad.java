@@ -6,6 +6,7 @@ import io.gregor.benchmarks.cluster.Report;
 import io.gregor.benchmarks.cluster.Shape;
 import io.gregor.benchmarks.cluster.Steps;
 import io.gregor.benchmarks.cluster.Target;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,9 @@ import java.util.Set;
  */
 final class PartitionsLoad implements Load {
     private static final Goal CREATION_GOAL = Goal.atMost(0.3);
+    private static final Goal FIRST_RECORDS_GOAL = Goal.atMost(0.5);
     private static final Goal RESTART_GOAL = Goal.atMost(0.3);
+    private static final Duration PAUSE = Duration.ofSeconds(3);
 
     private final ManyTopics many;
     private final ManyTopics some;
@@ -56,9 +59,46 @@ final class PartitionsLoad implements Load {
     @Override
     public List<Case> cases() {
         return List.of(
+                new Case("first records to " + count(some), "partition", this::writeAtOnce),
+                new Case("late first records to " + count(some), "partition", this::writeLater),
                 new Case("create " + count(some), "partition", this::createSome),
                 new Case("create " + count(many), "partition", this::createMany),
                 new Case("restart with " + count(many), "start", this::restart));
+    }
+
+    private Sample writeAtOnce(Cluster cluster) throws Exception {
+        stoppedWithMany.remove(cluster);
+        try (Caller caller = new Caller(cluster.node(1))) {
+            StartLoad.startAnew(cluster);
+            Machine.settle(List.of(cluster));
+            Sample sample = Sample.of(cluster, () -> {
+                some.create(caller);
+                some.awaitLeaders(caller);
+                some.writeToEach(caller);
+                return some.partitions();
+            });
+            return sample.with("from CreateTopics until each has a record, s", sample.seconds(), FIRST_RECORDS_GOAL)
+                    .with("CPU until then, s", sample.cpu().micros() / 1e6);
+        } finally {
+            cluster.stop();
+        }
+    }
+
+    private Sample writeLater(Cluster cluster) throws Exception {
+        stoppedWithMany.remove(cluster);
+        try (Caller caller = new Caller(cluster.node(1))) {
+            StartLoad.startAnew(cluster);
+            create(cluster, some);
+            Steps.letPass(PAUSE);
+            Machine.settle(List.of(cluster));
+            Sample sample = Sample.of(cluster, () -> {
+                some.writeToEach(caller);
+                return some.partitions();
+            });
+            return sample.with("the writes alone, s", sample.seconds());
+        } finally {
+            cluster.stop();
+        }
     }
 
     private Sample createSome(Cluster cluster) throws Exception {
@@ -66,11 +106,6 @@ final class PartitionsLoad implements Load {
         try (Caller caller = new Caller(cluster.node(1))) {
             StartLoad.startAnew(cluster);
             Sample sample = create(cluster, some);
-            long startNs = System.nanoTime();
-            some.writeToEach(caller);
-            double writeSeconds = Steps.secondsSince(startNs);
-            sample = sample.with("then a first record to each, s", writeSeconds)
-                    .with("creation and first records together, s", sample.seconds() + writeSeconds);
             some.delete(caller);
             microsOfFew.put(cluster, create(cluster, few).microsPerUnitWithoutCompilers());
             return sample.with("afterwards, CPU for each of " + count(few) + ", us", microsOfFew.get(cluster));
