@@ -16,7 +16,7 @@ public final class Broker {
         this.node = node;
     }
 
-    /** Its {@code node.id}, from 1. */
+    /** Its {@code node.id}, from 1 or from {@link GregorClusterBuilder#firstBrokerId}. */
     public int id() {
         return node.id;
     }

@@ -167,10 +167,11 @@ final class ClusterPool {
         untouched.remove(lease.nodes);
     }
 
+    /** A cluster with a fixed port ends, since the next test may want that port for anything else. */
     void giveBack(Lease lease) {
         lease.end();
         lent.decrementAndGet();
-        if (!untouched.containsKey(lease.nodes)) {
+        if (!untouched.containsKey(lease.nodes) || !lease.nodes.shape.ports().isEmpty()) {
             discard(lease.nodes);
             return;
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * One to five real brokers, each a process on free ports of 127.0.0.1. Shared: any thread. Tests that inject faults or take
+ * One to five real brokers, each a process on ports of 127.0.0.1. Shared: any thread. Tests that inject faults or take
  * brokers away must not run in parallel on one instance.
  *
  * <pre>
@@ -197,13 +197,14 @@ public final class GregorCluster
     /**
      * The broker with this id.
      *
-     * @throws IllegalArgumentException unless the id is from 1 to the number of brokers
+     * @throws IllegalArgumentException unless a broker has this id; by default, the ids count from 1
      */
     public Broker broker(int id) {
-        if (id < 1 || id > shape.brokers()) {
-            throw new IllegalArgumentException("broker=" + id + " must be from 1 to " + shape.brokers());
+        if (id < shape.firstBrokerId() || id > shape.lastBrokerId()) {
+            throw new IllegalArgumentException(
+                    "broker=" + id + " must be from " + shape.firstBrokerId() + " to " + shape.lastBrokerId());
         }
-        return brokers().get(id - 1);
+        return brokers().get(id - shape.firstBrokerId());
     }
 
     /**
@@ -230,7 +231,7 @@ public final class GregorCluster
     private Broker running(String awaited, IntSupplier which) {
         return lease().get(awaited, () -> {
             int id = which.getAsInt();
-            NotYetException.unless(id > 0 && broker(id).isRunning(), "no running broker has taken over");
+            NotYetException.unless(id >= 0 && broker(id).isRunning(), "no running broker has taken over");
             return broker(id);
         });
     }

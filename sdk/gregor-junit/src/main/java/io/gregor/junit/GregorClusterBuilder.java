@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Describes a {@link GregorCluster}. Test classes whose builders differ only in topics and limit use one running cluster in
@@ -20,6 +22,7 @@ import java.util.TreeSet;
  */
 public final class GregorClusterBuilder {
     private static final int MAX_BROKERS = 5;
+    private static final int MAX_PORT = 65_535;
     private static final String OWN_KEYS =
             "(advertised\\.)?listeners|listener\\.security\\.protocol\\.map|(node|broker)\\.id|process\\.roles"
                     + "|(metadata\\.)?log\\.dirs?|controller\\.(listener\\.names|quorum\\.(voters|bootstrap\\.servers))|inter\\.broker\\.listener\\.name";
@@ -35,7 +38,9 @@ public final class GregorClusterBuilder {
     private final Set<String> users = new LinkedHashSet<>();
     private final List<Client.Acl> acls = new ArrayList<>();
     private final Set<String> plugins = new TreeSet<>();
+    private final Map<String, List<Integer>> ports = new HashMap<>();
     private int brokers = 1;
+    private int firstBrokerId = 1;
     private boolean hasTls;
     private Duration limit = Duration.ofMinutes(2);
 
@@ -45,6 +50,40 @@ public final class GregorClusterBuilder {
     public GregorClusterBuilder brokers(int count) {
         require(count >= 1 && count <= MAX_BROKERS, "brokers=" + count + " must be from 1 to " + MAX_BROKERS);
         brokers = count;
+        return this;
+    }
+
+    /** Sets the id of the first broker, from 0 to 95. The default is 1. The other brokers count on from it. */
+    public GregorClusterBuilder firstBrokerId(int id) {
+        int max = Nodes.CONTROLLER_ID - MAX_BROKERS;
+        require(id >= 0 && id <= max, "firstBrokerId=" + id + " must be from 0 to " + max);
+        firstBrokerId = id;
+        return this;
+    }
+
+    /**
+     * Fixes the ports of 127.0.0.1 on which clients connect. Such a cluster ends when it is closed, so each test class waits for
+     * a start. That throws an IllegalStateException if a port is not free.
+     *
+     * @param numbers one for each broker, up to 65535; 0, the default, means a free port
+     */
+    public GregorClusterBuilder ports(int... numbers) {
+        return listenerPorts(Shape.CLIENT, numbers);
+    }
+
+    /** Like {@link #ports}, for a listener that {@link #listener} has added. */
+    public GregorClusterBuilder listenerPorts(String listener, int... numbers) {
+        require(
+                listener.equals(Shape.CLIENT) || listeners.containsKey(listener),
+                "listener=" + listener + " is unknown; call listener() first");
+        List<Integer> given = IntStream.of(numbers).boxed().toList();
+        given.forEach(
+                port -> require(port >= 0 && port <= MAX_PORT, "port=" + port + " must be from 0 to " + MAX_PORT));
+        if (given.stream().allMatch(port -> port == 0)) {
+            ports.remove(listener);
+        } else {
+            ports.put(listener, given);
+        }
         return this;
     }
 
@@ -74,7 +113,8 @@ public final class GregorClusterBuilder {
     public GregorClusterBuilder config(String key, String value) {
         require(
                 !key.matches(OWN_KEYS),
-                "key=" + key + " is chosen by the cluster; leave it out, and give clients bootstrapServers()");
+                "key=" + key
+                        + " is chosen by the cluster; leave it out, and give clients bootstrapServers(), or call ports()");
         settings.put(key, value);
         return this;
     }
@@ -167,18 +207,31 @@ public final class GregorClusterBuilder {
         acls.forEach(acl -> require(
                 users.contains(acl.user()) || acl.user().matches("\\*|ANONYMOUS"),
                 "user=" + acl.user() + " of an ACL must be one of users=" + users));
+        checkPorts();
         Map<String, String> all = new HashMap<>(listeners);
         all.put(Shape.CLIENT, (users.isEmpty() ? "" : "SASL_") + (hasTls ? "SSL" : "PLAINTEXT"));
         return new GregorCluster(
                 new Shape(
                         brokers,
+                        firstBrokerId,
                         Map.copyOf(settings),
                         Map.copyOf(all),
+                        Map.copyOf(ports),
                         List.copyOf(users),
                         List.copyOf(acls),
                         List.copyOf(plugins)),
                 List.copyOf(topics.values()),
                 limit);
+    }
+
+    private void checkPorts() {
+        Set<Integer> seen = new HashSet<>();
+        for (List<Integer> given : ports.values()) {
+            require(
+                    given.size() == brokers,
+                    "ports=" + given + " must have one for each of brokers=" + brokers + "; 0 means a free port");
+            given.forEach(port -> require(port == 0 || seen.add(port), "port=" + port + " must be given only once"));
+        }
     }
 
     private static String oneOf(String key, String typed, List<String> choices) {

@@ -46,6 +46,7 @@ final class Node {
 
     final int id;
 
+    private final List<String> listeners;
     private final Workspace workspace;
     private final NodeProcess process;
     private final Map<String, FreePorts.Reserved> ports = new LinkedHashMap<>();
@@ -55,7 +56,7 @@ final class Node {
     Node(int id, Path home, List<String> listeners, Workspace workspace) {
         this.id = id;
         this.workspace = workspace;
-        listeners.forEach(listener -> ports.put(listener, PORTS.reserve()));
+        this.listeners = listeners;
         List<String> prefix = new ArrayList<>(List.of("env"));
         System.getenv().keySet().stream()
                 .filter(name -> isMeantForTheTest(name) && !JVM.containsKey(name))
@@ -74,6 +75,24 @@ final class Node {
         return process.home();
     }
 
+    /** They stay reserved until {@link #close}, also if one is refused. */
+    void reservePorts(Shape shape) {
+        listeners.forEach(listener -> {
+            int fixed = shape.port(listener, id);
+            ports.put(listener, fixed == 0 ? PORTS.reserve() : reserve(fixed));
+        });
+    }
+
+    private static FreePorts.Reserved reserve(int port) {
+        try {
+            return new FreePorts(port, 1).reserve();
+        } catch (IllegalStateException taken) {
+            throw new IllegalStateException(
+                    "port=" + port + " is not free; leave it out, or end what uses it:"
+                            + " another program, or another test's cluster, which a cached Spring context keeps until @DirtiesContext");
+        }
+    }
+
     int port(String listener) {
         return Objects.requireNonNull(ports.get(listener)).port();
     }
@@ -83,11 +102,11 @@ final class Node {
     }
 
     boolean isBroker() {
-        return ports.containsKey(Shape.INTERNAL);
+        return listeners.contains(Shape.INTERNAL);
     }
 
     boolean isController() {
-        return ports.containsKey(Shape.CONTROLLER);
+        return listeners.contains(Shape.CONTROLLER);
     }
 
     State state() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * test may take any of them away. Shared: any thread; one at a time starts and closes it.
  */
 final class Nodes {
-    private static final int CONTROLLER_ID = 100;
+    static final int CONTROLLER_ID = 100;
 
     final Shape shape;
     final Security security;
@@ -50,13 +50,14 @@ final class Nodes {
         } else {
             all.add(new Node(CONTROLLER_ID, folder.resolve("controller"), List.of(Shape.CONTROLLER), workspace));
         }
-        for (int id = 1; id <= shape.brokers(); id++) {
+        for (int id = shape.firstBrokerId(); id <= shape.lastBrokerId(); id++) {
             all.add(new Node(id, folder.resolve("broker-" + id), listeners, workspace));
         }
     }
 
     /** Returns before the nodes are ready. A single node formats itself. */
     void launch() throws IOException {
+        all.forEach(node -> node.reservePorts(shape));
         Map<String, String> settings = settings();
         String clusterId = "A" + UUID.randomUUID().toString().substring(0, 20) + "A"; // 16 bytes in Base64
         for (Node node : all) {
