@@ -126,6 +126,7 @@
     <assertj.version>3.27.3</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <spring.version>6.2.12</spring.version>
+    <spring.kafka.version>3.3.16</spring.kafka.version>
     <jmh.version>1.37</jmh.version>
     <archunit.version>1.4.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>

@@ -7,10 +7,12 @@ import io.gregor.junit.client.Client;
 import io.gregor.junit.client.NotYetException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
@@ -34,10 +38,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * <p>In a static field, the cluster is wiped for each test class; in an instance field, for each test. Either way, faults
  * end with their test, and brokers are back for the next. Without the extension, call {@link #start} and {@link #close}.
  *
+ * <p>Classes that inherit the field and run in parallel share the cluster, and so does a Spring context that they have
+ * loaded. The last of these users closes it, and nothing is wiped until then.
+ *
  * <p>A method that waits throws an IllegalStateException after the builder's limit, or when a node has ended by itself.
  */
 public final class GregorCluster
-        implements BeforeAllCallback,
+        implements ExecutionCondition,
+                BeforeAllCallback,
                 BeforeEachCallback,
                 AfterTestExecutionCallback,
                 AfterEachCallback,
@@ -56,9 +64,9 @@ public final class GregorCluster
     @GuardedBy("this")
     private boolean isClosed;
 
-    /** The class or test whose end closes the cluster. Nested classes and their tests come and go within it. */
+    /** One for each class, test and application context that uses the cluster now. */
     @GuardedBy("this")
-    private String owner = "";
+    private final Set<Hold> holds = new HashSet<>();
 
     GregorCluster(Shape shape, List<Client.NewTopic> topics, Duration limit) {
         this.shape = shape;
@@ -273,7 +281,37 @@ public final class GregorCluster
         }
     }
 
-    /** Leaves the brokers to a later test. They end with the JVM at the latest. May be called more than once. */
+    /**
+     * Keeps the extension from closing the cluster, for a user that outlives a test class, such as a cached application. A
+     * closed cluster starts again with its next use.
+     *
+     * @return ends the hold, and closes the cluster if it has no other user; may be closed more than once
+     */
+    public synchronized AutoCloseable hold() {
+        Hold hold = new Hold();
+        holds.add(hold);
+        isClosed = false;
+        return hold;
+    }
+
+    private synchronized void release(Hold hold) {
+        if (holds.remove(hold) && holds.isEmpty()) {
+            close();
+        }
+    }
+
+    /** JUnit closes what is in the store when the class or test ends, in whatever way. */
+    private void holdFor(ExtensionContext context) {
+        ExtensionContext.Store store = context.getStore(ExtensionContext.Namespace.create(this));
+        if (store.get(context.getUniqueId()) == null) {
+            store.put(context.getUniqueId(), hold());
+        }
+    }
+
+    /**
+     * Leaves the brokers to a later test, whoever still uses them. They end with the JVM at the latest. May be called more
+     * than once.
+     */
     @Override
     public synchronized void close() {
         try {
@@ -283,8 +321,14 @@ public final class GregorCluster
             faults.clear();
             lease = null;
             isClosed = true;
-            owner = "";
         }
+    }
+
+    /** Disables nothing. It comes before the constructor of a class with one instance, which may use the cluster. */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        holdFor(context);
+        return ConditionEvaluationResult.enabled("a cluster disables no test");
     }
 
     @Override
@@ -293,8 +337,8 @@ public final class GregorCluster
     }
 
     @Override
-    public synchronized void beforeEach(ExtensionContext context) {
-        owner = owner.isEmpty() ? context.getUniqueId() : owner;
+    public void beforeEach(ExtensionContext context) {
+        holdFor(context);
         start();
     }
 
@@ -305,19 +349,21 @@ public final class GregorCluster
     }
 
     @Override
-    public synchronized void afterEach(ExtensionContext context) {
-        try {
-            endTest(context.getExecutionException().orElse(null));
-        } finally {
-            if (owner.equals(context.getUniqueId())) {
-                close();
-            }
-        }
+    public void afterEach(ExtensionContext context) {
+        endTest(context.getExecutionException().orElse(null));
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
         afterEach(context);
+    }
+
+    @SuppressWarnings("deprecation") // before 5.13, JUnit closes only its own interface
+    private final class Hold implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            release(this);
+        }
     }
 
     /** A line below the failure of a test. */
