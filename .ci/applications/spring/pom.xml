@@ -28,7 +28,49 @@
       <artifactId>spring-kafka</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.vintage</groupId>
+      <artifactId>junit-vintage-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <runOrder>alphabetical</runOrder>
+        </configuration>
+        <executions>
+          <!-- The kit must not need spring-kafka-test. -->
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludes>**/moved/*</excludes>
+              <classpathDependencyExcludes>org.springframework.kafka:spring-kafka-test</classpathDependencyExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>moved</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>**/moved/*Test.java</includes>
+              <failIfNoTests>true</failIfNoTests>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>

@@ -2,7 +2,7 @@ package com.example;
 
 import static org.awaitility.Awaitility.await;
 
-import io.gregor.junit.*;
+import io.gregor.junit.GregorCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

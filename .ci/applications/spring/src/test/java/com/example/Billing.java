@@ -6,8 +6,8 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.kafka.annotation.KafkaListener;
 
 @SpringBootApplication
-class Billing {
-    final List<String> invoices = new CopyOnWriteArrayList<>();
+public class Billing {
+    public final List<String> invoices = new CopyOnWriteArrayList<>();
 
     @KafkaListener(topics = "${billing.topic}", groupId = "billing")
     void bill(String order) {
