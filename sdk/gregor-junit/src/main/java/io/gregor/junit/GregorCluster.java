@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -324,10 +325,15 @@ public final class GregorCluster
         }
     }
 
-    /** Disables nothing. It comes before the constructor of a class with one instance, which may use the cluster. */
+    /**
+     * Disables nothing. It comes before the constructor of a class with one instance, which may use the cluster. Other classes
+     * become users later, so that a Spring context that is dirtied before the class takes its records with it.
+     */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        holdFor(context);
+        if (context.getTestInstanceLifecycle().orElse(null) == TestInstance.Lifecycle.PER_CLASS) {
+            holdFor(context);
+        }
         return ConditionEvaluationResult.enabled("a cluster disables no test");
     }
 

@@ -76,7 +76,7 @@ class InheritedFieldIT {
 
     @Test
     void aCachedContextKeepsTheClusterUntilItIsDirtied() {
-        TestClasses.runInTurn(Writes.class, ReadsAndDirties.class);
+        TestClasses.runInTurn(Writes.class, DirtiesAndWrites.class, ReadsAndDirties.class);
 
         assertClosed(WithKafka.KAFKA);
     }
@@ -90,6 +90,9 @@ class InheritedFieldIT {
             KAFKA.write("orders", "kept");
         }
     }
+
+    @DirtiesContext(classMode = DirtiesContext.ClassMode.BEFORE_CLASS)
+    static class DirtiesAndWrites extends Writes {}
 
     @SpringJUnitConfig(NoBeans.class)
     @DirtiesContext
