@@ -31,6 +31,11 @@ final class HomeLock implements AutoCloseable {
      * @throws StartRefusedException if another process has it, or the directory cannot be used
      */
     static HomeLock take(Path home) {
+        if (!home.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            throw new StartRefusedException("os.name=" + System.getProperty("os.name")
+                    + " has no POSIX file permissions, which protect a node's shell and plugins;"
+                    + " on Windows, use WSL or the container image");
+        }
         Path run = home.resolve("run");
         Path file = run.resolve("gregor.lock");
         try {

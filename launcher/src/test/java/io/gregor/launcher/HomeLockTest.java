@@ -4,15 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HomeLockTest {
     @TempDir
     Path home;
+
+    @Test
+    void aSystemWithoutPosixPermissionsIsRefusedBeforeAnythingIsWritten() throws IOException {
+        try (FileSystem other = FileSystems.newFileSystem(home.resolve("other.zip"), Map.of("create", "true"))) {
+            assertThatThrownBy(() -> HomeLock.take(other.getPath("/home")))
+                    .isInstanceOf(StartRefusedException.class)
+                    .hasMessageContaining("on Windows, use WSL");
+            assertThat(other.getPath("/home")).doesNotExist();
+        }
+    }
 
     @Test
     void secondLockFailsWithThePidOfTheOwner() throws IOException {
