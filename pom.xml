@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>sdk/bnd-plugin</module>
     <module>bundles/base/engine</module>
     <module>bundles/base/api</module>
     <module>bundles/base/internal-api</module>
@@ -288,6 +289,10 @@ Bundle-SymbolicName: ${project.groupId}.${project.artifactId}
 Bundle-Name: Gregor ${project.artifactId}
 Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
 -conditionalpackage: io.gregor.shared.*,io.gregor.rules
+# Each start would read these headers, and the framework uses none of them.
+-removeheaders: Private-Package
+-dsannotations-options: nocapabilities,norequirements
+-plugin.components: io.gregor.bnd.OneComponentFile;path:="${maven.multiModuleProjectDirectory}/sdk/bnd-plugin/target/classes"
 -noextraheaders: true
 -reproducible: true
 ]]></bnd>

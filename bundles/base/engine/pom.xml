@@ -20,6 +20,13 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <!-- Only so that it is built before the first bundle. -->
+    <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>bnd-plugin</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Only for the build's LogLoaderPatch. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

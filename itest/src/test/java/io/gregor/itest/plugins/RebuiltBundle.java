@@ -78,7 +78,6 @@ public record RebuiltBundle(Path original, String name, int ranking) {
     private byte[] ranked(InputStream component) throws IOException {
         String property = "<property name=\"service.ranking\" type=\"Integer\" value=\"" + ranking + "\"/>";
         String xml = new String(component.readAllBytes(), UTF_8);
-        return xml.replaceFirst("<implementation ", property + "<implementation ")
-                .getBytes(UTF_8);
+        return xml.replace("<implementation ", property + "<implementation ").getBytes(UTF_8);
     }
 }
