@@ -51,10 +51,6 @@
       <outputDirectory>lib/shell</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>src/main/jvm</directory>
-      <outputDirectory>lib</outputDirectory>
-    </fileSet>
-    <fileSet>
       <directory>../config</directory>
       <outputDirectory>config</outputDirectory>
     </fileSet>

@@ -7,6 +7,9 @@ java_variables=(JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS)
 # Sets java, java_home, java_release (identifies the exact build) and java_version (the feature number). Starts a JVM
 # only if the JDK has no release file.
 find_java() {
+  case $OSTYPE in
+    msys* | cygwin*) fail "OSTYPE=$OSTYPE is Windows, where Gregor does not run; use WSL or the container image" ;;
+  esac
   if [[ -n ${JAVA_HOME:-} ]]; then
     java=$JAVA_HOME/bin/java
     [[ -x $java ]] || fail "JAVA_HOME=$JAVA_HOME has no bin/java; set it to a Java 17 or newer"
@@ -37,10 +40,10 @@ lib_path() {
   echo "$path"
 }
 
-# The node also has the engine there, because the archive serves the class path best.
+# The node also has there the bundles that no update replaces, because the archive serves the class path best.
 node_path() {
   printf %s "$(lib_path)"
-  printf ':%s' "$dist"/bundles/10/engine-*.jar
+  printf ':%s' "$dist"/bundles/{01,05,10,20,26}/*.jar
 }
 
 # Java decodes paths and arguments by the locale, and as ASCII if a part of the locale is not installed.
@@ -73,6 +76,8 @@ node_options() {
   [[ -z ${GREGOR_INSTALLED:-} ]] || options+=("-Dgregor.installed=$GREGOR_INSTALLED")
   is_given '-Xms|-XX:Initial(RAM|HeapSize)' || options+=(-Xms64m)
   is_given '-Xm[sx]|-XX:(Initial|Max)(RAM|HeapSize)' || options+=(-Xmx1g)
+  # The young generation of so small a heap would fill twenty times during the start.
+  is_given '-Xm[sxn]|-XX:((Initial|Max)(RAM|HeapSize)|[A-Za-z1]*New(Size|Ratio))' || options+=(-XX:NewSize=48m)
   if [[ -z ${KAFKA_JVM_PERFORMANCE_OPTS:-} ]] && ! is_given '-XX:[+]Use(Serial|Parallel|Z|Shenandoah)GC'; then
     options+=(-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent)
   fi
@@ -80,7 +85,7 @@ node_options() {
   ((java_version >= 25)) || is_given '-XX:PerfDataSampling' || options+=(-XX:PerfDataSamplingInterval=1000)
   ((java_version < 24)) || options+=(--sun-misc-unsafe-memory-access=allow)
   ((java_version < 22)) || options+=(--enable-native-access=ALL-UNNAMED)
-  is_given '-XX:CompileCommand' || options+=("-XX:CompileCommandFile=$dist/lib/compile-commands.txt")
+  spare_compilers
   use_class_archive
   open_jmx_port
   report_unused_variables
@@ -88,6 +93,14 @@ node_options() {
   # shellcheck disable=SC2206 # a list of options
   options+=($own)
   set +f
+}
+
+# With the JVM's defaults, the compilers take nearly half of a start, for code that hardly runs again. So the optimising
+# one waits ten times as long, and the quick one inlines less and takes loops earlier.
+spare_compilers() {
+  ! is_given '-XX:(Tier[34]|C1|CompileThreshold|-TieredCompilation|CompilationMode)' || return 0
+  options+=(-XX:Tier4{InvocationThreshold=50000,MinInvocationThreshold=6000,CompileThreshold=150000,BackEdgeThreshold=400000})
+  options+=(-XX:C1MaxInlineSize=10 -XX:Tier3BackEdgeThreshold=5000)
 }
 
 # Whether one of the operator's options begins with this regular expression.
@@ -115,7 +128,7 @@ use_class_archive() {
   archive=$dist/lib/classes-${print%% *}.jsa
   if [[ -r $archive ]]; then
     options+=("-XX:SharedArchiveFile=$archive" -Xshare:auto '-Xlog:cds*=off')
-  elif [[ -w $dist/lib ]] && verifies_classes; then
+  elif [[ -w $dist/lib ]] && { verifies_classes || is_given -Dgregor.class.archive.unverified=true; }; then
     options+=(-XX:+RecordDynamicDumpInfo '-Xlog:cds*=off' "-Dgregor.class.archive=$archive")
   fi
 }

@@ -106,7 +106,7 @@ final class ClassPathBundle implements ConnectContent {
 
         @Override
         public Optional<BundleActivator> newBundleActivator() {
-            return Optional.empty();
+            return Optional.of(new ClassPathOwners());
         }
     }
 }

@@ -10,6 +10,11 @@ import java.util.stream.Stream;
 
 /** A jar in {@code bundles/<start level>/}. Immutable. */
 record PlacedBundle(Path jar, int startLevel) {
+    /** How the location of a {@link ClassPathBundle} begins. */
+    static final String ON_CLASS_PATH = "classpath:";
+
+    private static final List<String> CLASS_PATH =
+            List.of(System.getProperty("java.class.path", "").split(File.pathSeparator));
 
     /**
      * All bundles of a distribution, by start level, then by name.
@@ -39,13 +44,12 @@ record PlacedBundle(Path jar, int startLevel) {
 
     /** The framework reads the jar where it is, without a copy. */
     String location() {
-        return (isOnClassPath() ? "classpath:" : "reference:") + jar.toUri();
+        return (isOnClassPath() ? ON_CLASS_PATH : "reference:") + jar.toUri();
     }
 
     /** Whether it runs as a {@link ClassPathBundle}. */
     boolean isOnClassPath() {
-        return List.of(System.getProperty("java.class.path", "").split(File.pathSeparator))
-                .contains(jar.toString());
+        return CLASS_PATH.contains(jar.toString());
     }
 
     private static int startLevel(Path folder) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.AssertionFailedError;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.FrameworkUtil;
 
 /** On a real framework. The bundle is a library of JUnit, which is on the class path of this test. */
 class ClassPathBundleTest {
@@ -36,6 +37,8 @@ class ClassPathBundleTest {
         assertThat(bundle.getState()).isEqualTo(Bundle.ACTIVE);
         assertThat(bundle.getSymbolicName()).isEqualTo("org.opentest4j");
         assertThat(bundle.loadClass(OF_BUNDLE.getName())).isSameAs(OF_BUNDLE);
+        assertThat(FrameworkUtil.getBundle(OF_BUNDLE)).isSameAs(bundle);
+        assertThat(FrameworkUtil.getBundle(Test.class)).isNull();
         assertThat(bundle.getEntry("no/such")).isNull();
         try (InputStream entry =
                 bundle.findEntries("META-INF", "*.MF", false).nextElement().openStream()) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,10 +103,10 @@ class StartScriptTest {
     }
 
     @Test
-    void recordsClassesAndKeepsTheCompilersThresholdsByDefault() throws Exception {
+    void recordsClassesByDefault() throws Exception {
         assertThat(run("gregor start"))
                 .contains(RECORDING, "-Xmx1g", "-XX:+UseG1GC")
-                .noneMatch(line -> line.contains("Tier") || line.startsWith(JMX) || line.startsWith("gregor:"));
+                .noneMatch(line -> line.startsWith(JMX) || line.startsWith("gregor:"));
     }
 
     @ParameterizedTest
@@ -138,31 +139,36 @@ class StartScriptTest {
     }
 
     @Test
-    void ofTheBundlesOnlyTheEngineIsOnTheClassPath() throws Exception {
-        write("my dist/bundles/10/engine-1.jar", "");
+    void bundlesThatAnUpdateReplacesAreNotOnTheClassPath() throws Exception {
+        for (String level : List.of("05", "10", "20", "25", "26", "30")) {
+            write("my dist/bundles/" + level + "/b.jar", "");
+        }
 
         assertThat(run("gregor start"))
-                .containsSequence("-cp", root + "/my dist/lib/a.jar:" + root + "/my dist/bundles/10/engine-1.jar");
+                .containsSequence(
+                        "-cp",
+                        Stream.of("01", "05", "10", "20", "26")
+                                .map(level -> ":" + root + "/my dist/bundles/" + level + "/b.jar")
+                                .reduce(root + "/my dist/lib/a.jar", String::concat));
     }
 
     @Test
-    void theOperatorsCompileCommandsReplaceTheDefaults() throws Exception {
-        String option = "-XX:CompileCommandFile=" + root + "/my dist/lib/compile-commands.txt";
-
-        assertThat(run("gregor start")).contains(option);
-        assertThat(run("JAVA_TOOL_OPTIONS=-XX:CompileCommandFile=mine gregor start"))
+    void theOperatorsCompileThresholdsReplaceTheDefaults() throws Exception {
+        assertThat(run("gregor start")).contains("-XX:Tier4InvocationThreshold=50000");
+        assertThat(run("JAVA_TOOL_OPTIONS=-XX:CompileThresholdScaling=1.0 gregor start"))
                 .contains("status=0")
-                .doesNotContain(option);
+                .noneMatch(line -> line.contains("Tier"));
     }
 
-    /** The JVM prints a command that it cannot parse, and goes on without it. */
     @Test
-    void theJvmAcceptsTheCompileCommands() throws Exception {
-        Path commands = Path.of("src/main/jvm/compile-commands.txt").toRealPath();
+    void theOperatorsHeapGetsNoYoungGenerationThatMayNotFit() throws Exception {
+        assertThat(run("gregor start")).contains("-XX:NewSize=48m");
+        assertThat(run("KAFKA_HEAP_OPTS=-Xmx64m gregor start")).noneMatch(line -> line.contains("NewSize"));
+    }
 
-        assertThat(run("'%s/bin/java' '-XX:CompileCommandFile=%s' -version 2>/dev/null"
-                        .formatted(System.getProperty("java.home"), commands)))
-                .containsExactly("status=0");
+    @Test
+    void aShellOfWindowsIsToldWhereGregorRuns() throws Exception {
+        assertThat(run("OSTYPE=msys gregor start")).contains("status=1").anyMatch(line -> line.contains("use WSL"));
     }
 
     @ParameterizedTest

@@ -16,13 +16,12 @@ import java.util.stream.Stream;
  */
 public record Program(boolean isKafka, Path directory, List<String> jvmOptions, Map<String, String> environment) {
     /**
-     * A test's node lives for seconds, so it does without the optimising compiler, G1 and bytecode verification. A compile
-     * command of its own keeps the start script from raising thresholds, which pays only with that compiler. The quick one
-     * takes loops early.
+     * A test's node lives for seconds, so it does without the optimising compiler, G1 and bytecode verification. The quick
+     * compiler takes loops early.
      */
     public static final String SHORT_LIVED_JVM = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"
             + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings"
-            + " -XX:CompileCommand=quiet -XX:C1MaxInlineSize=10"
+            + " -XX:C1MaxInlineSize=10"
             + " -XX:Tier3BackEdgeThreshold=3000 -XX:Tier3MinInvocationThreshold=10";
 
     /** The heap of a test's node. */
