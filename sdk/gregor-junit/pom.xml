@@ -141,6 +141,9 @@
         <configuration>
           <argLine>${argLine} -Xmx512m</argLine>
           <groups>${gregor.it.groups}</groups>
+          <environmentVariables>
+            <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -16,21 +16,24 @@ final class Comparison {
 
     public static void main(String[] args) {
         Comparison all = new Comparison();
+        Run uncached = run("Gregor", "with an empty cache");
         for (int run = 1; run <= Integer.parseInt(args[0]); run++) {
             all.gregor.add(run("Gregor", run + "/" + args[0]));
             all.spring.add(run("Spring", run + "/" + args[0]));
         }
         System.out.println("| ms | gregor-junit | spring-kafka-test | ratio | goal |\n|---|--:|--:|--:|---|");
-        all.print("until the first record", Run::firstRecordMs, "<= 1");
+        all.print("until the first record", Run::firstRecordMs, "<= 0.7");
         all.print("a suite of 20 classes", Run::suiteMs, "<= 0.25");
         all.print("the start of a later class", Run::laterClassMs, "<= 300 ms");
         all.print("the slowest of these starts", Run::slowestLaterClassMs, "");
+        System.out.printf(
+                "%nOne run with an empty cache: %,.0f ms until the first record, %,.0f ms for the suite.%n", uncached.firstRecordMs(), uncached.suiteMs());
     }
 
     private static Run run(String target, String number) {
         String classPath = ".:" + Commands.text(Path.of(target + ".path"));
         long launchMs = System.currentTimeMillis();
-        String output = Commands.run(List.of(Commands.jdkTool("java"), "-cp", classPath, "Suite", target));
+        String output = Commands.run(List.of(Commands.jdkTool("java"), "-Dgregor.junit.cache=cache", "-cp", classPath, "Suite", target));
         long suiteMs = System.currentTimeMillis() - launchMs;
         long[] begun = times(output, "begun=");
         long[] ended = times(output, "ended=");

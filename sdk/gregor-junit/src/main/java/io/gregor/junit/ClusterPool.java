@@ -157,6 +157,7 @@ final class ClusterPool {
 
     /** Other shutdown hooks, such as Spring's, may still close clients. The cleaner then acts when the JVM has ended. */
     private void closeUnlessLent(Workspace made) {
+        made.archiveAtExit();
         if (lent.get() == 0) {
             made.close();
         }

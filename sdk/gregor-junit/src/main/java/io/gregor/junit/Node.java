@@ -4,6 +4,7 @@ import io.gregor.testkit.Folders;
 import io.gregor.testkit.FreePorts;
 import io.gregor.testkit.NodeProcess;
 import io.gregor.testkit.Program;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -20,6 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A node's home, ports and process. Shared: any thread reads its state; one at a time changes it. */
@@ -29,14 +32,20 @@ final class Node {
     private static final String REFUSAL = "gregor: ";
 
     /**
-     * A killed JVM would leave its file of counters. {@code -Xshare} keeps the script from asking for a class archive.
-     * The start makes many reflective calls, too few each to earn a generated class.
+     * A killed JVM would leave its file of counters. The start makes many reflective calls, too few each to earn a
+     * generated class.
      */
     private static final Map<String, String> JVM = Map.of(
             "GREGOR_HEAP_OPTS",
             Program.SMALL_HEAP,
             "GREGOR_OPTS",
-            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -Xshare:auto -Dsun.reflect.inflationThreshold=1000");
+            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -Dsun.reflect.inflationThreshold=1000");
+
+    /** No node of the cached distribution verifies bytecode, so all can use an archive of unverified classes. */
+    private static final List<String> ARCHIVING = List.of("-Dgregor.class.archive.unverified=true");
+
+    private static final Pattern ASKED_ARCHIVE = Pattern.compile(" -Dgregor\\.class\\.archive=(.+?\\.jsa) ");
+    private static final Duration ARCHIVE_LIMIT = Duration.ofSeconds(20);
 
     enum State {
         STOPPED,
@@ -162,8 +171,10 @@ final class Node {
             process.signal("CONT");
         } else if (state == State.STOPPED) {
             consoleCharsAtLaunch = process.consoleText().length();
-            workspace.watch(
-                    process.start(Program.gregor(workspace.distribution()).withEnvironment(JVM), config(), List.of()));
+            Program program = Program.gregor(workspace.distribution())
+                    .withEnvironment(JVM)
+                    .withJvmOptions(isBroker() && workspace.isCached() ? ARCHIVING : List.of());
+            workspace.watch(process.start(program, config(), List.of()));
         }
         state = State.RUNNING;
     }
@@ -206,6 +217,21 @@ final class Node {
             process.awaitEnd(limit);
         } finally {
             process.kill();
+        }
+    }
+
+    /** Whether the start script has asked this node to write the class archive at its stop, and no other has done so. */
+    static boolean owesClassArchive(Process node) {
+        Matcher asked = ASKED_ARCHIVE.matcher(node.info().commandLine().orElse(""));
+        return asked.find() && !new File(asked.group(1)).exists();
+    }
+
+    /** Stops a running node if that yields the class archive. */
+    void archiveClasses() {
+        if (owesClassArchive(process.process()) && !Thread.currentThread().isInterrupted()) {
+            state = State.STOPPED;
+            process.terminate();
+            process.endsWithin(ARCHIVE_LIMIT);
         }
     }
 

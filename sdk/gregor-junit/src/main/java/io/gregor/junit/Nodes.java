@@ -161,6 +161,7 @@ final class Nodes {
     }
 
     void close() {
+        running().stream().findFirst().ifPresent(Node::archiveClasses);
         all.forEach(Node::close);
         try {
             workspace.deleteCluster(folder);

@@ -53,13 +53,13 @@ final class WireLoader extends URLClassLoader {
             "clients.consumer.internals.ConsumerProtocol",
             "clients.consumer.internals.Fetcher");
 
-    WireLoader(Path distribution) throws IOException {
+    WireLoader(Path distribution, Path temporary) throws IOException {
         super("gregor-junit", new URL[0], getPlatformClassLoader());
         addJars(distribution.resolve("bundles/10"), "engine-*.jar");
         addJars(distribution.resolve("tools"), "*.jar");
         addJars(distribution.resolve("lib"), "slf4j-api-*.jar");
         // Without a provider, SLF4J would print a warning.
-        Path quiet = distribution.resolveSibling("quiet");
+        Path quiet = temporary.resolve("quiet");
         Files.writeString(
                 Files.createDirectories(quiet.resolve("META-INF/services"))
                         .resolve("org.slf4j.spi.SLF4JServiceProvider"),

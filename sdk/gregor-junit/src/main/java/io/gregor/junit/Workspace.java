@@ -6,13 +6,17 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.testkit.Folders;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,16 +25,21 @@ import java.util.stream.Collectors;
  */
 final class Workspace {
     /**
-     * Each line has the pids of all living nodes. With job control, the subshell gets a process group of its own, and so
-     * survives a signal to that of the build.
+     * A line has the pids of all living nodes, or {@code stop} and a node that gets 20 s to stop before all are killed.
+     * With job control, the subshell gets a process group of its own, and so survives a signal to that of the build.
      */
     private static final String CLEANER =
             """
             set -m
             (
               trap '' HUP INT TERM
-              pids=
-              while read -r line; do pids=$line; done
+              pids= stop=
+              while read -r line; do
+                case $line in stop*) stop=${line#stop } ;; *) pids=$line ;; esac
+              done
+              if [[ -n $stop && " $pids " == *" $stop "* ]] && kill -s TERM $stop && kill -s CONT $stop; then
+                for ((tenths = 0; tenths < 200; tenths++)); do kill -0 $stop && sleep 0.1 || break; done
+              fi
               kill -s KILL $pids
               for attempt in 1 2 3 4 5; do rm -rf -- "$@" && exit; sleep 1; done
             ) &
@@ -51,6 +60,7 @@ final class Workspace {
     private final Path data;
 
     private final Process cleaner;
+    private final Path distribution;
     private final WireLoader loader;
     private final AtomicInteger clusters = new AtomicInteger();
 
@@ -77,10 +87,28 @@ final class Workspace {
             Files.deleteIfExists(data);
             throw new IllegalStateException("Gregor's nodes need bash on the PATH; install it", missing);
         }
-        Folders.unzip(
-                Objects.requireNonNull(Workspace.class.getResourceAsStream("gregor.zip"), "gregor.zip"),
-                distribution());
-        loader = new WireLoader(distribution());
+        distribution = unpack(directory);
+        loader = new WireLoader(distribution, directory);
+    }
+
+    private static Path unpack(Path directory) throws IOException {
+        Supplier<InputStream> zip =
+                () -> Objects.requireNonNull(Workspace.class.getResourceAsStream("gregor.zip"), "gregor.zip");
+        Optional<Path> cache = DistributionCache.location(System.getProperties(), System.getenv());
+        if (cache.isPresent()) {
+            try {
+                return new DistributionCache(cache.get(), Files.getOwner(directory), Clock.systemUTC()).unpacked(zip);
+            } catch (IOException | UncheckedIOException unfit) {
+                System.getLogger(GregorCluster.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "brokers start more slowly, since cache=" + cache.get() + " cannot be used: " + unfit
+                                        + "; set -D" + DistributionCache.PROPERTY + " to another folder, or to none");
+            }
+        }
+        Path own = directory.resolve("gregor");
+        Folders.unzip(zip.get(), own);
+        return own;
     }
 
     private static boolean hasMemory() {
@@ -106,7 +134,12 @@ final class Workspace {
     }
 
     Path distribution() {
-        return directory.resolve("gregor");
+        return distribution;
+    }
+
+    /** Whether the distribution outlives this JVM, so that a class archive pays. */
+    boolean isCached() {
+        return !distribution.startsWith(directory);
     }
 
     WireLoader loader() {
@@ -126,9 +159,17 @@ final class Workspace {
 
     private synchronized void tellCleaner() {
         nodes.removeIf(node -> !node.isAlive());
-        String pids = nodes.stream().map(node -> Long.toString(node.pid())).collect(Collectors.joining(" ", "", "\n"));
+        tell(nodes.stream().map(node -> Long.toString(node.pid())).collect(Collectors.joining(" ")));
+    }
+
+    /** Lets one node write the class archive before the cleaner kills all, if that is still missing. */
+    synchronized void archiveAtExit() {
+        nodes.stream().filter(Node::owesClassArchive).findFirst().ifPresent(node -> tell("stop " + node.pid()));
+    }
+
+    private synchronized void tell(String line) {
         try {
-            cleaner.getOutputStream().write(pids.getBytes(UTF_8));
+            cleaner.getOutputStream().write((line + "\n").getBytes(UTF_8));
             cleaner.getOutputStream().flush();
         } catch (IOException gone) {
             nodes.forEach(Process::destroyForcibly);

@@ -1,18 +1,24 @@
 package io.gregor.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gregor.testkit.Commands;
 import io.gregor.testkit.NodeProcess;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A test's JVM has only this artifact, the test kit and JUnit's API, and is killed. */
+/** A test's JVM has only this artifact, the test kit and JUnit's API. */
 class NothingIsLeftIT {
     static final class Doomed {
         public static void main(String[] args) throws IOException {
@@ -24,17 +30,51 @@ class NothingIsLeftIT {
         }
     }
 
-    @Test
-    void aPausedNodeAndItsFilesGoWithAKilledJvm() throws Exception {
-        String classPath = Stream.of(Doomed.class, GregorCluster.class, NodeProcess.class, Test.class)
+    /** Leaves its cluster open, and prints the command line of its node. */
+    static final class Brief {
+        public static void main(String[] args) {
+            GregorCluster.builder().build().write("orders", "first");
+            ProcessHandle.current()
+                    .children()
+                    .forEach(child ->
+                            System.out.println(child.info().commandLine().orElse("")));
+        }
+    }
+
+    private static ProcessBuilder jvm(Class<?> main) {
+        String classPath = Stream.of(main, GregorCluster.class, NodeProcess.class, Test.class)
                 .map(type -> URI.create(type.getProtectionDomain()
                                 .getCodeSource()
                                 .getLocation()
                                 .toString())
                         .getPath())
                 .collect(Collectors.joining(":"));
-        ProcessBuilder command = new ProcessBuilder(
-                Commands.jdkTool("java"), "-XX:TieredStopAtLevel=1", "-cp", classPath, Doomed.class.getName());
+        return new ProcessBuilder(
+                Commands.jdkTool("java"), "-XX:TieredStopAtLevel=1", "-cp", classPath, main.getName());
+    }
+
+    @Test
+    void onlyTheClassArchiveStaysForTheNextRun(@TempDir Path folder) {
+        assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")));
+        ProcessBuilder command = jvm(Brief.class);
+        command.environment().put("XDG_CACHE_HOME", folder + "/my caches");
+
+        assertThat(runUntilTheNodeIsGone(command, folder.resolve("first"))).doesNotContain("SharedArchiveFile");
+        assertThat(runUntilTheNodeIsGone(command, folder.resolve("second"))).contains("SharedArchiveFile");
+    }
+
+    private static String runUntilTheNodeIsGone(ProcessBuilder command, Path output) {
+        assertThat(Commands.run(command, output, Duration.ofMinutes(3))).isZero();
+        String text = Commands.text(output);
+        Matcher home = Pattern.compile("-Dgregor.home=(\\S+)").matcher(text);
+        assertThat(home.find()).as(text).isTrue();
+        Applications.soon().until(() -> Files.notExists(Path.of(home.group(1))));
+        return text;
+    }
+
+    @Test
+    void aPausedNodeAndItsFilesGoWithAKilledJvm() throws Exception {
+        ProcessBuilder command = jvm(Doomed.class);
         command.environment().put("KAFKA_OPTS", "-javaagent:/of/the/application.jar");
         Process test = command.redirectErrorStream(true).start();
         try {
