@@ -101,6 +101,8 @@ spare_compilers() {
   ! is_given '-XX:(Tier[34]|C1|CompileThreshold|-TieredCompilation|CompilationMode)' || return 0
   options+=(-XX:Tier4{InvocationThreshold=50000,MinInvocationThreshold=6000,CompileThreshold=150000,BackEdgeThreshold=400000})
   options+=(-XX:C1MaxInlineSize=10 -XX:Tier3BackEdgeThreshold=5000)
+  # Ciphers must not wait: only the optimising compiler gives them the processor's instructions.
+  options+=(-XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,'{com.sun.crypto,sun.security,java.math}'.*::*,0.1')
 }
 
 # Whether one of the operator's options begins with this regular expression.

@@ -166,6 +166,14 @@ class StartScriptTest {
         assertThat(run("KAFKA_HEAP_OPTS=-Xmx64m gregor start")).noneMatch(line -> line.contains("NewSize"));
     }
 
+    /** The JVM prints a compile command that it cannot parse, and goes on without it. */
+    @Test
+    void theJvmAcceptsTheCompilersOptions() throws Exception {
+        assertThat(run("gregor start | grep -E '^-XX:(Tier|C1|Compile)' | xargs sh -c '\"$0\" \"$@\" -version' '%s/bin/java' 2>/dev/null"
+                        .formatted(System.getProperty("java.home"))))
+                .containsExactly("status=0");
+    }
+
     @Test
     void aShellOfWindowsIsToldWhereGregorRuns() throws Exception {
         assertThat(run("OSTYPE=msys gregor start")).contains("status=1").anyMatch(line -> line.contains("use WSL"));
