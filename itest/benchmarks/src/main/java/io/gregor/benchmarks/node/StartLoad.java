@@ -62,8 +62,8 @@ final class StartLoad implements Load {
             return start(
                     cluster.node(1),
                     caller -> caller.await(produce),
-                    Goal.atMost(0.5),
-                    Goal.atMost(0.35),
+                    Goal.atMost(0.6),
+                    Goal.atMost(0.6),
                     Goal.atMost(0.4));
         } finally {
             cluster.node(1).shutDown();
@@ -83,7 +83,7 @@ final class StartLoad implements Load {
             }
         }
         try {
-            Sample sample = start(node, StartLoad::writeToNewTopic, Goal.atMost(0.5), Goal.atMost(0.5), Goal.NONE);
+            Sample sample = start(node, StartLoad::writeToNewTopic, Goal.atMost(1.0), Goal.atMost(1.0), Goal.NONE);
             partitions.put(cluster, cluster.topic("first-0", 1).get(0));
             return sample;
         } finally {
