@@ -53,6 +53,8 @@ class FelixShellIT {
         assertThat(node.shell("gogo:telnetd status").output()).contains("unknown command");
         assertThat(succeed("felix:refresh")).contains("refresh");
         assertThat(succeed("felix:resolve")).isBlank();
+        assertThat(succeed("felix:which io.gregor.dispatch io.gregor.api.Request"))
+                .contains("Loaded from: io.gregor.api");
     }
 
     @Test

@@ -28,6 +28,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
  */
 public record FelixCommand(String name, Function command) implements Function {
     private static final String LOG_ENTRIES = "100";
+    private static final String LOADED_FROM = "Loaded from: ";
 
     @Override
     public @Nullable Object execute(CommandSession session, List<Object> arguments) throws Exception {
@@ -38,6 +39,7 @@ public record FelixCommand(String name, Function command) implements Function {
             case "felix:update" -> update(session, words);
             case "felix:refresh" -> words.isEmpty() ? refreshPending(session) : command.execute(session, words);
             case "felix:resolve" -> resolve(session, words);
+            case "felix:which" -> which(session, words);
             case "felix:log" -> log(session, words);
             case "gogo:grep" -> grep(session, words);
             case "gogo:each" -> withoutNulls(command.execute(session, words));
@@ -87,6 +89,16 @@ public record FelixCommand(String name, Function command) implements Function {
             }
         }
         return command.execute(session, words);
+    }
+
+    /** Gogo asks the class loader, which does not know the bundles on the class path. */
+    private @Nullable Object which(CommandSession session, List<Object> words) throws Exception {
+        Object answer = command.execute(session, words);
+        if (!String.valueOf(answer).equals(LOADED_FROM + ClassLoader.getSystemClassLoader())) {
+            return answer;
+        }
+        Bundle owner = FrameworkUtil.getBundle(bundle(session, words.get(0)).loadClass(String.valueOf(words.get(1))));
+        return owner == null ? answer : LOADED_FROM + owner;
     }
 
     private String refreshPending(CommandSession session) throws Exception {
