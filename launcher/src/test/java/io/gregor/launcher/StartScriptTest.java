@@ -169,8 +169,9 @@ class StartScriptTest {
     /** The JVM prints a compile command that it cannot parse, and goes on without it. */
     @Test
     void theJvmAcceptsTheCompilersOptions() throws Exception {
-        assertThat(run("gregor start | grep -E '^-XX:(Tier|C1|Compile)' | xargs sh -c '\"$0\" \"$@\" -version' '%s/bin/java' 2>/dev/null"
-                        .formatted(System.getProperty("java.home"))))
+        assertThat(run(
+                        "gregor start | grep -E '^-XX:(Tier|C1|Compile)' | xargs sh -c '\"$0\" \"$@\" -version' '%s/bin/java' 2>/dev/null"
+                                .formatted(System.getProperty("java.home"))))
                 .containsExactly("status=0");
     }
 

@@ -5,6 +5,7 @@ import io.gregor.junit.client.Client;
 import io.gregor.junit.client.NotYetException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Deque;
@@ -44,7 +45,7 @@ final class ClusterPool {
     private ClusterPool() {}
 
     Lease borrow(Shape shape, List<Client.NewTopic> topics, Duration limit) {
-        Lease lease = reuse(shape, topics, limit).orElseGet(() -> start(shape, topics, limit));
+        Lease lease = reuse(shape, topics, limit).orElseGet(() -> start(shape, topics, limit, true));
         lent.incrementAndGet();
         return lease;
     }
@@ -109,7 +110,7 @@ final class ClusterPool {
         }
     }
 
-    private Lease start(Shape shape, List<Client.NewTopic> topics, Duration limit) {
+    private Lease start(Shape shape, List<Client.NewTopic> topics, Duration limit, boolean isFirstAttempt) {
         try {
             Lease lease = new Lease(new Nodes(shape, workspace()), limit);
             try {
@@ -122,13 +123,28 @@ final class ClusterPool {
                 });
                 return lease;
             } catch (IOException | RuntimeException fault) {
+                boolean suspectsArchive = isFirstAttempt && workspace().isCached() && lease.nodes.hasCrashed();
                 lease.end();
                 discard(lease.nodes);
-                throw fault;
+                if (!suspectsArchive) {
+                    throw fault;
+                }
+                deleteClassArchives();
+                return start(shape, topics, limit, false);
             }
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
         }
+    }
+
+    private void deleteClassArchives() throws IOException {
+        Path cache = workspace().distribution();
+        System.getLogger(GregorCluster.class.getName())
+                .log(
+                        System.Logger.Level.WARNING,
+                        "a node's JVM has crashed, so the cluster starts again without the class archive of cache="
+                                + cache);
+        DistributionCache.deleteClassArchives(cache);
     }
 
     private static void prepare(Lease lease) {

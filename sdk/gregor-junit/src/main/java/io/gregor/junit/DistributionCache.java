@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,7 @@ record DistributionCache(Path root, UserPrincipal user, Clock clock) {
 
     /** Returns the folder with the files of this zip, and unpacks it unless all of them are there. */
     Path unpacked(Supplier<InputStream> zip) throws IOException {
-        Path entry = ownRoot().resolve(name(zip));
+        Path entry = ownRoot().resolve("distribution-" + checksum(zip.get()));
         if (Files.exists(entry) && !isWhole(entry)) {
             Folders.delete(Files.move(entry, temporary(entry), StandardCopyOption.ATOMIC_MOVE));
         }
@@ -84,17 +86,18 @@ record DistributionCache(Path root, UserPrincipal user, Clock clock) {
         return real;
     }
 
-    private static String name(Supplier<InputStream> zip) throws IOException {
+    /** With the length. Closes the stream. */
+    private static String checksum(InputStream in) throws IOException {
         CRC32 checksum = new CRC32();
         long size = 0;
         byte[] buffer = new byte[256 * 1024];
-        try (InputStream in = zip.get()) {
+        try (in) {
             for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
                 checksum.update(buffer, 0, count);
                 size += count;
             }
         }
-        return "distribution-" + Long.toHexString(checksum.getValue()) + "-" + size;
+        return Long.toHexString(checksum.getValue()) + "-" + size;
     }
 
     private static Path temporary(Path entry) {
@@ -115,12 +118,16 @@ record DistributionCache(Path root, UserPrincipal user, Clock clock) {
         }
     }
 
-    /** A cleaner of old files, or a power loss, may have taken some of them. */
+    /** A cleaner of old files, or a power loss, may have damaged some of them. */
     private static boolean isWhole(Path entry) {
         try {
             List<String> lines = Files.readAllLines(entry.resolve(CONTENTS));
-            return !lines.isEmpty()
-                    && lines.stream().allMatch(line -> line.equals(line(entry, line.replaceFirst("\\d+ ", ""))));
+            for (String line : lines) {
+                if (!line.equals(line(entry, line.substring(line.indexOf(' ') + 1)))) {
+                    return false;
+                }
+            }
+            return !lines.isEmpty();
         } catch (IOException | IllegalArgumentException damaged) {
             return false;
         }
@@ -128,14 +135,24 @@ record DistributionCache(Path root, UserPrincipal user, Clock clock) {
 
     private static List<String> contents(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile)
-                    .map(file -> line(folder, folder.relativize(file).toString()))
-                    .toList();
+            List<String> lines = new ArrayList<>();
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines.add(line(folder, folder.relativize(file).toString()));
+            }
+            return lines;
         }
     }
 
-    private static String line(Path folder, String file) {
-        return folder.resolve(file).toFile().length() + " " + file;
+    private static String line(Path folder, String file) throws IOException {
+        return checksum(Files.newInputStream(folder.resolve(file))) + " " + file;
+    }
+
+    static void deleteClassArchives(Path entry) throws IOException {
+        try (DirectoryStream<Path> archives = Files.newDirectoryStream(entry.resolve("lib"), "classes-*.jsa")) {
+            for (Path archive : archives) {
+                Files.deleteIfExists(archive);
+            }
+        }
     }
 
     private void deleteOld(Path folder, String names) {

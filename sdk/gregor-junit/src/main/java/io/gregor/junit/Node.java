@@ -32,19 +32,21 @@ final class Node {
     private static final String REFUSAL = "gregor: ";
 
     /**
-     * A killed JVM would leave its file of counters. The start makes many reflective calls, too few each to earn a
-     * generated class.
+     * A killed JVM would leave its file of counters, and a crashed one its report in the user's project. The start makes
+     * many reflective calls, too few each to earn a generated class.
      */
     private static final Map<String, String> JVM = Map.of(
             "GREGOR_HEAP_OPTS",
             Program.SMALL_HEAP,
             "GREGOR_OPTS",
-            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -Dsun.reflect.inflationThreshold=1000");
+            Program.SHORT_LIVED_JVM + " -XX:-UsePerfData -XX:+ErrorFileToStderr -Dsun.reflect.inflationThreshold=1000");
 
     /** No node of the cached distribution verifies bytecode, so all can use an archive of unverified classes. */
     private static final List<String> ARCHIVING = List.of("-Dgregor.class.archive.unverified=true");
 
     private static final Pattern ASKED_ARCHIVE = Pattern.compile(" -Dgregor\\.class\\.archive=(.+?\\.jsa) ");
+    private static final Pattern CRASH =
+            Pattern.compile("A fatal error has been detected|Error occurred during initialization");
     private static final Duration ARCHIVE_LIMIT = Duration.ofSeconds(20);
 
     enum State {
@@ -193,6 +195,11 @@ final class Node {
                 .reduce((one, other) -> one + "; " + other)
                 .orElse(console.substring(Math.max(0, console.length() - 500)).strip());
         return Optional.of("node=" + id + " has ended: " + reason);
+    }
+
+    /** Whether its JVM has failed in itself, as it does on a damaged class archive. */
+    boolean hasCrashed() {
+        return CRASH.matcher(console()).find();
     }
 
     private String console() {

@@ -128,6 +128,10 @@ final class Nodes {
         return all.stream().flatMap(node -> node.failure().stream()).findFirst();
     }
 
+    boolean hasCrashed() {
+        return all.stream().anyMatch(Node::hasCrashed);
+    }
+
     String whereLogsAre() {
         return "the nodes' logs are in " + folder + ", and after a failed test in " + keptLogs();
     }

@@ -43,11 +43,11 @@ class DistributionCacheTest {
     }
 
     @Test
-    void aFileThatIsLostOrCutShortComesBack() throws IOException {
+    void aFileThatIsLostOrChangedComesBack() throws IOException {
         Files.delete(unpacked("one").resolve("lib/a.jar"));
         assertThat(unpacked("one").resolve("lib/a.jar")).hasContent("one");
 
-        Files.writeString(unpacked("one").resolve("lib/a.jar"), "o");
+        Files.writeString(unpacked("one").resolve("lib/a.jar"), "owe");
         assertThat(unpacked("one").resolve("lib/a.jar")).hasContent("one");
     }
 

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gregor.testkit.Commands;
 import io.gregor.testkit.NodeProcess;
+import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,13 +56,25 @@ class NothingIsLeftIT {
     }
 
     @Test
-    void onlyTheClassArchiveStaysForTheNextRun(@TempDir Path folder) {
+    void onlyTheClassArchiveStaysForTheNextRunWhichSurvivesItsDamage(@TempDir Path folder) throws IOException {
         assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")));
         ProcessBuilder command = jvm(Brief.class);
         command.environment().put("XDG_CACHE_HOME", folder + "/my caches");
 
         assertThat(runUntilTheNodeIsGone(command, folder.resolve("first"))).doesNotContain("SharedArchiveFile");
         assertThat(runUntilTheNodeIsGone(command, folder.resolve("second"))).contains("SharedArchiveFile");
+
+        try (Stream<Path> files = Files.walk(folder)) {
+            File archive = files.map(Path::toFile)
+                    .filter(file -> file.getName().endsWith(".jsa"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(archive.setWritable(true)).isTrue();
+            try (RandomAccessFile damaged = new RandomAccessFile(archive, "rw")) {
+                damaged.setLength(archive.length() / 3);
+            }
+        }
+        runUntilTheNodeIsGone(command, folder.resolve("third"));
     }
 
     private static String runUntilTheNodeIsGone(ProcessBuilder command, Path output) {

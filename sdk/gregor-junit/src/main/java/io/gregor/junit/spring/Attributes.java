@@ -52,7 +52,7 @@ record Attributes(EmbeddedGregor wanted, Environment environment) {
         topics.forEach(topic -> builder.topic(topic, wanted.partitions()));
         Map<String, String> settings = settings();
         Listeners listeners = new Listeners(settings);
-        listeners.addTo(builder, wanted.ports());
+        listeners.addTo(builder, wanted.ports(), wanted.count());
         settings.forEach((key, value) -> {
             if (key.matches("(broker|node)\\.id")) {
                 builder.firstBrokerId(id(key, value.strip()));

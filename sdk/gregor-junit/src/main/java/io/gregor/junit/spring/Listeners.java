@@ -41,7 +41,12 @@ final class Listeners {
     }
 
     /** The annotation's ports apply unless the first listener has a fixed one. */
-    void addTo(GregorClusterBuilder builder, int[] annotated) {
+    void addTo(GregorClusterBuilder builder, int[] annotated, int brokers) {
+        if (brokers > 1 && bound.stream().anyMatch(listener -> listener.port() != 0)) {
+            throw refusal(
+                    BOUND,
+                    "gives count=" + brokers + " brokers the same port; use port 0 there, and the attribute ports");
+        }
         int[] first =
                 bound.get(0).port() == 0 ? annotated : new int[] {bound.get(0).port()};
         builder.ports(first);
