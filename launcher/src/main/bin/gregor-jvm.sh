@@ -96,13 +96,17 @@ node_options() {
 }
 
 # With the JVM's defaults, the compilers take nearly half of a start, for code that hardly runs again. So the optimising
-# one waits ten times as long, and the quick one inlines less and takes loops earlier.
+# one waits ten times as long, except in the packages that serve requests. That scaling also applies to the quick one,
+# whose thresholds are raised to make up for it.
 spare_compilers() {
   ! is_given '-XX:(Tier[34]|C1|CompileThreshold|-TieredCompilation|CompilationMode)' || return 0
   options+=(-XX:Tier4{InvocationThreshold=50000,MinInvocationThreshold=6000,CompileThreshold=150000,BackEdgeThreshold=400000})
-  options+=(-XX:C1MaxInlineSize=10 -XX:Tier3BackEdgeThreshold=5000)
-  # Ciphers must not wait: only the optimising compiler gives them the processor's instructions.
-  options+=(-XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,'{com.sun.crypto,sun.security,java.math}'.*::*,0.1')
+  options+=(-XX:Tier3{InvocationThreshold=500,MinInvocationThreshold=100,CompileThreshold=3000,BackEdgeThreshold=10000})
+  options+=(-XX:C1MaxInlineSize=10 -XX:CompileCommand=quiet)
+  local package
+  for package in io.gregor org.apache.kafka com.yammer java.nio sun.nio.ch javax.net sun.security com.sun.crypto java.math; do
+    options+=("-XX:CompileCommand=CompileThresholdScaling,$package.*::*,0.1")
+  done
 }
 
 # Whether one of the operator's options begins with this regular expression.
