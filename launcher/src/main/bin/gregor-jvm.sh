@@ -40,7 +40,7 @@ lib_path() {
   echo "$path"
 }
 
-# The node also has there the bundles that no update replaces, because the archive serves the class path best.
+# A node's class path also has the bundles that no update replaces, because the class archive serves them best there.
 node_path() {
   printf %s "$(lib_path)"
   printf ':%s' "$dist"/bundles/{01,05,10,20,26}/*.jar
@@ -95,9 +95,9 @@ node_options() {
   set +f
 }
 
-# With the JVM's defaults, the compilers take nearly half of a start, for code that hardly runs again. So the optimising
-# one waits ten times as long, except in the packages that serve requests. That scaling also applies to the quick one,
-# whose thresholds are raised to make up for it.
+# With the JVM's defaults, the compilers take nearly half of a start, for code that hardly runs again. So the thresholds
+# of C2 are multiplied by ten, and scaled back by 0.1 for the packages that serve requests. That factor lowers their
+# thresholds for C1 too, which the Tier3 options partly make up for.
 spare_compilers() {
   ! is_given '-XX:(Tier[34]|C1|CompileThreshold|-TieredCompilation|CompilationMode)' || return 0
   options+=(-XX:Tier4{InvocationThreshold=50000,MinInvocationThreshold=6000,CompileThreshold=150000,BackEdgeThreshold=400000})

@@ -86,7 +86,7 @@ record DistributionCache(Path root, UserPrincipal user, Clock clock) {
         return real;
     }
 
-    /** With the length. Closes the stream. */
+    /** Returns the stream's CRC and length as one word, and closes it. */
     private static String checksum(InputStream in) throws IOException {
         CRC32 checksum = new CRC32();
         long size = 0;
@@ -118,7 +118,7 @@ record DistributionCache(Path root, UserPrincipal user, Clock clock) {
         }
     }
 
-    /** A cleaner of old files, or a power loss, may have damaged some of them. */
+    /** Whether each file still has its checksum. A disk cleaner or a power loss may have damaged the entry. */
     private static boolean isWhole(Path entry) {
         try {
             List<String> lines = Files.readAllLines(entry.resolve(CONTENTS));

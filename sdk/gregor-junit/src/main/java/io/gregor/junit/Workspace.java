@@ -162,7 +162,7 @@ final class Workspace {
         tell(nodes.stream().map(node -> Long.toString(node.pid())).collect(Collectors.joining(" ")));
     }
 
-    /** Lets one node write the class archive before the cleaner kills all, if that is still missing. */
+    /** If the class archive is still missing, has the cleaner stop one node cleanly, which then writes it. */
     synchronized void archiveAtExit() {
         nodes.stream().filter(Node::owesClassArchive).findFirst().ifPresent(node -> tell("stop " + node.pid()));
     }
