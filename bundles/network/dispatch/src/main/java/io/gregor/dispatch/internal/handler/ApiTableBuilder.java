@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -17,18 +18,29 @@ import org.jspecify.annotations.Nullable;
 /** Builds an {@link ApiTable} from the current handlers, serving states and filters. Immutable. */
 public record ApiTableBuilder(
         ServedVersions versions, ServingStates servingStates, FilterRegistry filters, HandlerWaitPolicy waitPolicy) {
-    /** Builds the next table. A key that has lost its last handler stays in it while the wait policy allows. */
-    ApiTable build(List<BoundHandler> bound, ApiTable previous) {
+    /**
+     * Builds the next table. A key that has lost its last handler stays in it while the wait policy allows.
+     *
+     * @param isChanged the other keys keep their entries
+     */
+    ApiTable build(List<BoundHandler> bound, ApiTable previous, Predicate<Short> isChanged) {
         filters.refresh();
         Map<Short, List<BoundHandler>> byKey = new TreeMap<>();
-        bound.stream()
-                .filter(this::isUsed)
-                .sorted(Comparator.comparing(BoundHandler::order))
-                .forEach(handler -> handler.keys().forEach(key -> byKey.computeIfAbsent(key, k -> new ArrayList<>())
-                        .add(handler)));
+        for (BoundHandler handler : bound) {
+            for (Short key : handler.keys()) {
+                if (isChanged.test(key) && isUsed(handler)) {
+                    byKey.computeIfAbsent(key, k -> new ArrayList<>()).add(handler);
+                }
+            }
+        }
+        byKey.values().forEach(handlers -> handlers.sort(Comparator.comparing(BoundHandler::order)));
         List<ServedApi> apis = new ArrayList<>();
         byKey.forEach((key, handlers) -> apis.add(awaitingLost(serve(key, handlers), previous.find(key))));
         for (ServedApi left : previous.all()) {
+            if (!isChanged.test(left.key())) {
+                apis.add(left);
+                continue;
+            }
             ParkedRequests parked = byKey.containsKey(left.key()) ? null : waitPolicy.of(left);
             if (parked != null) {
                 apis.add(left.withoutHandler(parked, filters.chain(left.key())));

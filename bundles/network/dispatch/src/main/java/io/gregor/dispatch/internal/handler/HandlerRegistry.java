@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.ServiceReference;
@@ -107,8 +108,9 @@ public final class HandlerRegistry implements ServedApis {
     public void add(ServiceReference<RequestHandler> reference) {
         Change change;
         synchronized (this) {
-            bound.add(bind(reference));
-            change = rebuild();
+            BoundHandler added = bind(reference);
+            bound.add(added);
+            change = rebuild(added.keys()::contains);
         }
         finish(change, null);
     }
@@ -200,11 +202,16 @@ public final class HandlerRegistry implements ServedApis {
 
     @GuardedBy("this")
     private Change rebuild() {
+        return rebuild(key -> true);
+    }
+
+    @GuardedBy("this")
+    private Change rebuild(Predicate<Short> isChanged) {
         ApiTable before = table;
         if (isSuspended) {
             return new Change(before, before);
         }
-        ApiTable after = tables.build(bound, before);
+        ApiTable after = tables.build(bound, before, isChanged);
         table = after;
         bundles.forgetGone();
         return new Change(before, after);
