@@ -16,16 +16,18 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Offers Gogo the commands of each {@link CommandSet}, with the properties that a plugin's have. Shared: any thread. */
-@Component(service = CommandRegistry.class, immediate = true)
+@Component(service = CommandRegistry.class)
 public final class CommandRegistry {
     private final Map<CommandSet, List<ServiceRegistration<DeclaredCommand>>> offered = new ConcurrentHashMap<>();
     private final BundleContext bundle;
+    private final CommandPages pages;
     private final CommandRunner runner;
 
     /** Called by Declarative Services. */
     @Activate
     public CommandRegistry(@Reference CommandProcessor processor, @Reference CommandPages pages, BundleContext bundle) {
         this.bundle = bundle;
+        this.pages = pages;
         this.runner = new CommandRunner(processor, pages);
     }
 
@@ -45,6 +47,7 @@ public final class CommandRegistry {
     }
 
     private ServiceRegistration<DeclaredCommand> offer(DeclaredCommand command) {
+        pages.claim(command.page().name());
         return bundle.registerService(DeclaredCommand.class, command, command.properties());
     }
 }

@@ -4,7 +4,6 @@ import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Commands;
 import io.gregor.internal.shell.PluginRoutes;
 import io.gregor.shell.internal.Caller;
-import io.gregor.shell.internal.CommandRunner;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,12 +15,12 @@ import org.osgi.service.component.annotations.Reference;
 /** Runs commands for other bundles, such as the console in the browser. Immutable. */
 @Component
 public final class CommandService implements Commands {
-    private final CommandRunner runner;
+    private final LazyCommands commands;
 
     /** Called by Declarative Services. */
     @Activate
-    public CommandService(@Reference CommandRegistry commands) {
-        this.runner = commands.runner();
+    public CommandService(@Reference LazyCommands commands) {
+        this.commands = commands;
     }
 
     @Override
@@ -29,7 +28,7 @@ public final class CommandService implements Commands {
             String user, String source, List<String> words, PluginRoutes.Invoker rights, Consumer<Proposal> check) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = runner.runWords(words, new Caller(user, source, rights, check), output, errors);
+        int status = commands.runner().runWords(words, new Caller(user, source, rights, check), output, errors);
         return new Commands.Result(
                 status, output.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }

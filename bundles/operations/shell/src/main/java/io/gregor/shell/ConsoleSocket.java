@@ -2,7 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.Updates;
-import io.gregor.shell.internal.CommandRunner;
+import io.gregor.shell.internal.CommandLine;
 import io.gregor.shell.internal.socket.CommandServer;
 import io.gregor.shell.internal.socket.SocketFile;
 import java.io.IOException;
@@ -36,11 +36,12 @@ public final class ConsoleSocket {
 
     /** Called by Declarative Services. */
     @Activate
-    public ConsoleSocket(@Reference NodeConfig config, @Reference CommandRegistry commands) {
-        this.server = open(SocketFile.below(config.home()), commands.runner());
+    public ConsoleSocket(@Reference NodeConfig config, @Reference LazyCommands commands) {
+        this.server = open(SocketFile.below(config.home()), (words, caller, output, errors) -> commands.runner()
+                .run(words, caller, output, errors));
     }
 
-    private static Optional<CommandServer> open(SocketFile file, CommandRunner runner) {
+    private static Optional<CommandServer> open(SocketFile file, CommandLine runner) {
         try {
             CommandServer server = new CommandServer(file, TIME_LIMIT, runner);
             LOGGER.info("console open socket={}", file.path());

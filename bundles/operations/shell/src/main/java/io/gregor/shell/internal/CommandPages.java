@@ -15,6 +15,9 @@ public interface CommandPages {
         return Map.of();
     }
 
+    /** Tells that Gogo gets a command of this name, which hides any plugin's. */
+    default void claim(String name) {}
+
     /** The values that a plugin offers for an argument or option of its command. */
     default List<String> suggest(String name, String argument) {
         return List.of();

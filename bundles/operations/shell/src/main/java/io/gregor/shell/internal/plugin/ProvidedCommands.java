@@ -81,10 +81,7 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
             CommandProvider.commandsOf(provider.getClass()).forEach((name, method) -> {
                 if (isOfGogo(name)
                         || named(name).anyMatch(other -> !other.plugin().equals(plugin))) {
-                    LOGGER.warn(
-                            "two bundles have one command, and only one is called; rename it: plugin={} command={}",
-                            plugin,
-                            name);
+                    warnOfNamesake(plugin, name);
                 }
                 all.add(new ProvidedCommand(plugin, bundle.getBundleId(), provider, method, this::changes));
             });
@@ -94,6 +91,18 @@ public final class ProvidedCommands implements CommandPages, PluginRoutes, Bundl
                     plugin,
                     ProvidedCommand.message(wrong));
         }
+    }
+
+    @Override
+    public void claim(String name) {
+        all.stream()
+                .filter(command -> command.name().equalsIgnoreCase(name))
+                .forEach(command -> warnOfNamesake(command.plugin(), command.name()));
+    }
+
+    private static void warnOfNamesake(String plugin, String name) {
+        LOGGER.warn(
+                "two bundles have one command, and only one is called; rename it: plugin={} command={}", plugin, name);
     }
 
     private SettingChanges changes() {
