@@ -292,6 +292,7 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
 # Each start would read these headers, and the framework uses none of them.
 -removeheaders: Private-Package
 -dsannotations-options: nocapabilities,norequirements
+-noimportjava: true
 -plugin.components: io.gregor.bnd.OneComponentFile;path:="${maven.multiModuleProjectDirectory}/sdk/bnd-plugin/target/classes"
 -noextraheaders: true
 -reproducible: true

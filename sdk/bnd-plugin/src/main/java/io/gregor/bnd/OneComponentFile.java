@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * Joins a bundle's component descriptions, because Declarative Services searches the jar and creates an XML parser for
  * each file that the manifest names. The single files stay in the jar, where the test kit looks them up by class.
- * Immutable.
+ * In the joined file, a component that names no configuration takes none. Immutable.
  */
 public final class OneComponentFile implements AnalyzerPlugin {
     private static final String JOINED = "OSGI-INF/components.xml";
@@ -47,7 +47,13 @@ public final class OneComponentFile implements AnalyzerPlugin {
             if (start < 0) {
                 throw new IllegalArgumentException("file=" + file + " needs the namespace scr, or it would be ignored");
             }
-            return xml.substring(start);
+            return withoutUnusedConfiguration(xml.substring(start));
         }
+    }
+
+    /** By default, Declarative Services asks Configuration Admin twice for each component. */
+    private static String withoutUnusedConfiguration(String element) {
+        boolean namesConfiguration = element.substring(0, element.indexOf('>')).contains(" configuration-");
+        return namesConfiguration ? element : element.replaceFirst(" ", " configuration-policy=\"ignore\" ");
     }
 }
