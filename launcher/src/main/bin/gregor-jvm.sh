@@ -95,17 +95,18 @@ node_options() {
   set +f
 }
 
-# With the JVM's defaults, the compilers take nearly half of a start, for code that hardly runs again. So the thresholds
-# of C2 are multiplied by ten, and scaled back by 0.1 for the packages that serve requests. That factor lowers their
-# thresholds for C1 too, which the Tier3 options partly make up for.
+# With the JVM's defaults, the compilers take half of a start, mostly for the framework and for the parts of the JDK that
+# it calls. Gregor's, Kafka's and plugins' code keeps its thresholds, as do the JDK's sockets and ciphers.
 spare_compilers() {
-  ! is_given '-XX:(Tier[34]|C1|CompileThreshold|-TieredCompilation|CompilationMode)' || return 0
-  options+=(-XX:Tier4{InvocationThreshold=50000,MinInvocationThreshold=6000,CompileThreshold=150000,BackEdgeThreshold=400000})
-  options+=(-XX:Tier3{InvocationThreshold=500,MinInvocationThreshold=100,CompileThreshold=3000,BackEdgeThreshold=10000})
-  options+=(-XX:C1MaxInlineSize=10 -XX:CompileCommand=quiet)
-  local package
-  for package in io.gregor org.apache.kafka com.yammer java.nio sun.nio.ch javax.net sun.security com.sun.crypto java.math; do
-    options+=("-XX:CompileCommand=CompileThresholdScaling,$package.*::*,0.1")
+  ! is_given '-XX:(Tier[34]|C1|CompileThreshold|CompileCommand|-TieredCompilation|CompilationMode)' || return 0
+  options+=(-XX:C1MaxInlineSize=10 -XX:Tier3BackEdgeThreshold=5000 -XX:CompileCommand=quiet)
+  local prefix framework=(org.apache.felix. org.osgi. io.gregor.launcher.)
+  for prefix in "${framework[@]}" java.{lang,util,text}. jdk.internal. sun.{invoke,util}. javax.management. com.sun.{jmx,org}.; do
+    options+=("-XX:CompileCommand=CompileThresholdScaling,$prefix*::*,4.0")
+  done
+  # At this limit, C2 gives a method up at once and leaves it to C1. The command "exclude" would also keep it from C1.
+  for prefix in "${framework[@]}" jdk.internal.{org.objectweb.asm,classfile}. sun.invoke. java.lang.invoke.MethodType; do
+    options+=("-XX:CompileCommand=MaxNodeLimit,$prefix*::*,1")
   done
 }
 

@@ -2,16 +2,16 @@ package io.gregor.launcher;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
+import java.util.concurrent.Executor;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the MBean server and Kafka's tables on the thread {@code gregor-loading}, while the main thread installs
- * and wires the bundles. The main thread must wait for it before a bundle starts, because two threads that initialise the same classes
+ * Creates the MBean server and Kafka's tables on the thread {@code gregor-loading}, while the main thread sets up the logging, and
+ * installs and wires the bundles. The main thread must wait for it before a bundle starts, because two threads that initialise the same classes
  * can deadlock. Immutable.
  */
 final class EarlyLoading {
-    private static final Logger LOGGER = LoggerFactory.getLogger(EarlyLoading.class);
+    private static final Executor THREAD = task -> new Thread(task, "gregor-loading").start();
 
     private static final List<String> TABLES = List.of(
             "org.apache.kafka.common.protocol.ApiKeys",
@@ -22,19 +22,24 @@ final class EarlyLoading {
 
     private EarlyLoading() {}
 
-    /** The logging must be set up, since these classes ask for loggers. */
-    static CompletableFuture<Void> start() {
-        return CompletableFuture.runAsync(EarlyLoading::load, task -> new Thread(task, "gregor-loading").start());
+    /** Starts with what needs no logger. */
+    static CompletableFuture<Void> beforeLogging() {
+        return CompletableFuture.runAsync(LazyMBeans::install, THREAD);
     }
 
-    private static void load() {
-        LazyMBeans.install();
+    /** Goes on with the classes that ask for loggers. */
+    static CompletableFuture<Void> afterLogging(CompletableFuture<Void> begun) {
+        return begun.thenRunAsync(EarlyLoading::loadTables, THREAD);
+    }
+
+    private static void loadTables() {
         try {
             for (String name : TABLES) {
                 Class.forName(name);
             }
         } catch (ClassNotFoundException | LinkageError damaged) {
-            LOGGER.debug("a class cannot be loaded early; the bundle that needs it reports that", damaged);
+            LoggerFactory.getLogger(EarlyLoading.class)
+                    .debug("a class cannot be loaded early; the bundle that needs it reports that", damaged);
         }
     }
 }

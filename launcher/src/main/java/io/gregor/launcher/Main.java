@@ -57,10 +57,11 @@ public final class Main {
             throw new StartRefusedException("the configuration file cannot be read: " + arguments.config());
         }
         LogOutput output = LogOutput.of(System.getenv());
+        CompletableFuture<Void> loading = EarlyLoading.beforeLogging();
         HomeLock lock = HomeLock.take(arguments.home());
         HomeDirectory.prepare(arguments.home(), processStart());
         ProcessLogging logging = ProcessLogging.start(arguments.home(), logback, output);
-        CompletableFuture<Void> loaded = EarlyLoading.start();
+        CompletableFuture<Void> loaded = EarlyLoading.afterLogging(loading);
         FailureFile failure = new FailureFile(arguments.home());
         Consumer<String> onFailure = reason -> {
             logging.silenceConsole();

@@ -152,12 +152,13 @@ class StartScriptTest {
                                 .reduce(root + "/my dist/lib/a.jar", String::concat));
     }
 
-    @Test
-    void theOperatorsCompileThresholdsReplaceTheDefaults() throws Exception {
-        assertThat(run("gregor start")).contains("-XX:Tier4InvocationThreshold=50000");
-        assertThat(run("JAVA_TOOL_OPTIONS=-XX:CompileThresholdScaling=1.0 gregor start"))
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:CompileThresholdScaling=1.0", "-XX:CompileCommandFile=mine", "-XX:C1MaxInlineSize=35"})
+    void theOperatorsCompilerOptionsReplaceTheDefaults(String option) throws Exception {
+        assertThat(run("gregor start")).contains("-XX:CompileCommand=MaxNodeLimit,org.apache.felix.*::*,1");
+        assertThat(run("JAVA_TOOL_OPTIONS=" + option + " gregor start"))
                 .contains("status=0")
-                .noneMatch(line -> line.contains("Tier"));
+                .noneMatch(line -> line.matches("-XX:(Tier|C1|Compile).*"));
     }
 
     @Test
