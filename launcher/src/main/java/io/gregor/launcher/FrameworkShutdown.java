@@ -63,6 +63,11 @@ final class FrameworkShutdown {
         }
     }
 
+    /** Waits for a stop in progress. */
+    synchronized boolean hasRun() {
+        return isDone;
+    }
+
     private boolean awaitStopped(Duration allowed) throws InterruptedException {
         for (Duration left = allowed; left.compareTo(Duration.ZERO) > 0; left = left.minus(REPORT)) {
             Duration turn = left.compareTo(REPORT) < 0 ? left : REPORT;

@@ -71,9 +71,13 @@ final class NodeRun {
     void start(Consumer<BundleContext> services) {
         try {
             new BundleStart(framework, exit).run(bundles, services);
-        } catch (StartRefusedException refused) {
+        } catch (RuntimeException fault) {
+            if (stop.hasRun()) {
+                LOGGER.debug("the node was stopped during its start", fault);
+                return;
+            }
             stop();
-            throw refused;
+            throw fault;
         }
     }
 
