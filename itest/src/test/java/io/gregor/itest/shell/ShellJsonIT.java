@@ -85,6 +85,7 @@ class ShellJsonIT {
                         "topic:create other --dry-run",
                         "topic:partitions json",
                         "topic:read json",
+                        "topic:search json",
                         "topic:set json retention.ms=1 --dry-run",
                         "topic:settings json",
                         "topic:unset json retention.ms --dry-run",

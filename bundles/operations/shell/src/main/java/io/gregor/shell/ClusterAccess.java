@@ -27,17 +27,21 @@ public final class ClusterAccess {
     volatile @Nullable ServedMetadata metadata;
 
     <T> T with(Function<BrokerCalls, T> work) {
-        BrokerClients brokers = clients;
-        ServedMetadata served = metadata;
-        if (brokers == null || served == null) {
-            throw noBroker();
-        }
         return EngineThread.call(() -> {
-            try (BrokerCalls calls = new BrokerCalls(
-                    brokers.openQuiet("shell"), brokers.listener().value(), served.image(), Time.SYSTEM)) {
+            try (BrokerCalls calls = connect()) {
                 return work.apply(calls);
             }
         });
+    }
+
+    /** For work that outlasts one image of the metadata. It must run in {@link EngineThread#call}, and close the result. */
+    BrokerCalls connect() {
+        BrokerClients brokers = clients;
+        MetadataImage image = image();
+        if (brokers == null) {
+            throw noBroker();
+        }
+        return new BrokerCalls(brokers.openQuiet("shell"), brokers.listener().value(), image, Time.SYSTEM);
     }
 
     MetadataImage image() {

@@ -2,6 +2,7 @@ package io.gregor.shell;
 
 import io.gregor.shell.internal.CommandPages;
 import io.gregor.shell.internal.CommandRunner;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.DeclaredCommand;
 import java.util.List;
 import java.util.Map;

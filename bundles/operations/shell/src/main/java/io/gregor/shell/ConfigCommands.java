@@ -8,6 +8,7 @@ import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ConfigText;
 import io.gregor.shell.internal.CurrentSettings;

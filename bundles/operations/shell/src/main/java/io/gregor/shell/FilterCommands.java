@@ -8,6 +8,7 @@ import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;

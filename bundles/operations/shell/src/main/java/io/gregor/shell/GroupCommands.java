@@ -7,6 +7,8 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
+import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Preview;
 import io.gregor.shell.internal.output.Details;

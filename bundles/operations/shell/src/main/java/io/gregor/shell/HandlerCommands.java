@@ -6,6 +6,7 @@ import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ApiName;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;

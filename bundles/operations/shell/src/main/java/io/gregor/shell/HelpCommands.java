@@ -4,6 +4,7 @@ import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandHelp;
 import io.gregor.shell.internal.CommandNames;
 import io.gregor.shell.internal.CommandPages;
+import io.gregor.shell.internal.CommandSet;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.osgi.service.component.annotations.Activate;

@@ -6,6 +6,7 @@ import io.gregor.shell.internal.Address;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;

@@ -4,6 +4,7 @@ import io.gregor.internal.node.LogLevels;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;

@@ -4,6 +4,7 @@ import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.LogDirectories;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.output.Table;
 import java.io.File;
 import java.util.List;

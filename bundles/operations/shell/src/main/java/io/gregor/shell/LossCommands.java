@@ -5,6 +5,7 @@ import io.gregor.internal.storage.IncompleteReplicas.Replica;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.UsageException;
 import io.gregor.shell.internal.output.Details;

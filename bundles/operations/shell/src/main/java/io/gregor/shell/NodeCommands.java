@@ -11,6 +11,7 @@ import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.cluster.NodeText;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;

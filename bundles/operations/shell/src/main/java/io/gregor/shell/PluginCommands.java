@@ -14,6 +14,8 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
+import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.PluginText;
 import io.gregor.shell.internal.ProgressWaiter;

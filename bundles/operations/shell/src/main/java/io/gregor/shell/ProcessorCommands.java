@@ -4,6 +4,7 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;

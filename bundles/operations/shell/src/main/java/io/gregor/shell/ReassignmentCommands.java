@@ -3,6 +3,7 @@ package io.gregor.shell;
 import io.gregor.internal.replication.ReplicationView;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.replica.ReassignmentText;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandNames;
 import io.gregor.shell.internal.CommandPages;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Suggestions;
 import java.util.List;

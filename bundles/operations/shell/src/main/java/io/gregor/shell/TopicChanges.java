@@ -8,6 +8,7 @@ import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
+import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.Preview;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;

@@ -1,51 +1,33 @@
 package io.gregor.shell;
 
-import io.gregor.api.records.RecordDecoder;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
-import io.gregor.shell.internal.topic.RecordReader;
-import io.gregor.shell.internal.topic.RecordWriter;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.Topics;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about the topics of the whole cluster, and to try one out. Immutable. */
+/** Commands about the topics of the whole cluster. Immutable. */
 @Component
 public final class TopicCommands implements CommandSet {
-    private static final int DEFAULT_RECORDS = 10;
-    private static final int MOST_RECORDS = 200;
-
     private final ClusterAccess cluster;
     private final TopicChanges changes;
     private final int nodeId;
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile io.gregor.api.cluster.@Nullable Topics readers;
-
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    volatile List<RecordDecoder> decoders = List.of();
 
     /** Called by Declarative Services. */
     @Activate
@@ -151,68 +133,5 @@ public final class TopicCommands implements CommandSet {
                 caller,
                 cluster.with(calls -> new TopicConfigs(calls, nodeId).unsetting(words.word(0), words.from(1))),
                 words.has("--dry-run"));
-    }
-
-    @Command(
-            name = "topic:write",
-            example = "topic:write orders hello --key customer-7",
-            details = "It writes with `acks=all`, and never creates the topic.")
-    @Descriptor("writes one record, and waits for all in-sync replicas")
-    @Arguments({
-        "TOPIC: a topic that exists",
-        "VALUE: the record's value, in UTF-8",
-        "[--key KEY]: its key; default: none",
-        "[--header KEY=VALUE]...: a header",
-        "[--partition N]: the partition; default: the one that the Java producer picks for the key"
-                + " or, without a key, any that has a leader"
-    })
-    @JsonNames("topic partition offset message")
-    public Details write(ParsedArguments words) {
-        RecordWriter.Content content =
-                new RecordWriter.Content(words.value("--key"), words.word(1), words.pairs(words.values("--header")));
-        OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
-        return cluster.with(calls -> new RecordWriter(calls).write(words.word(0), partition, content));
-    }
-
-    @Command(
-            name = "topic:read",
-            example = "topic:read orders --count 3",
-            details =
-                    """
-                    It merges the partitions by timestamp, includes the records of open and aborted transactions, and
-                    never creates the topic. If the topic has a contract, the contract decodes the keys and values. In
-                    JSON, an encoding is `utf8` or `base64`, and each header has `key`, `value` and `valueEncoding`.
-
-                    Keys and values are cut off at 8 KiB, but their full size is reported. At most 32 headers are shown,
-                    cut off at 256 bytes. The command skips a batch that has a record larger than 8 MiB, and stops
-                    reading after 30 seconds.""")
-    @Descriptor("shows the last records of a topic, oldest first, without joining a group")
-    @Arguments({
-        "TOPIC: a topic that exists",
-        "[--count N]: how many records; default " + DEFAULT_RECORDS + ", at most " + MOST_RECORDS,
-        "[--partition N]: only this partition",
-        "[--from OFFSET]: the first records from this offset on; 0 is the beginning"
-    })
-    @JsonNames("partition offset timeMs key keyEncoding keyBytes value valueEncoding valueBytes headers"
-            + " decodedKey decodedValue")
-    public Table read(CommandSession session, ParsedArguments words) {
-        RequestContext reader = reader(Caller.of(session), words.word(0));
-        int count = words.number("--count", 1, MOST_RECORDS).orElse(DEFAULT_RECORDS);
-        OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
-        OptionalLong from = words.longNumber("--from", 0, Long.MAX_VALUE);
-        return cluster.with(
-                calls -> new RecordReader(calls, count).of(reader, decoders).read(words.word(0), partition, from));
-    }
-
-    /** Null for the node's own user, who reads as the broker. */
-    private @Nullable RequestContext reader(Caller caller, String topic) {
-        caller.require(AclOperation.READ, ResourceType.TOPIC, topic);
-        try {
-            caller.context().ifPresent(user -> LateServices.require(readers, "topics cannot be read yet")
-                    .checkRead(user, topic));
-        } catch (ApiException guarded) {
-            throw new IllegalArgumentException(guarded.getMessage(), guarded);
-        }
-        return caller.context().orElse(null);
     }
 }

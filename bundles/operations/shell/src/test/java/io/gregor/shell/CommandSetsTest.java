@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Command;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import java.io.File;
 import java.lang.reflect.Method;

@@ -1,6 +1,7 @@
 package io.gregor.shell;
 
 import io.gregor.shell.internal.CommandPage;
+import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
 

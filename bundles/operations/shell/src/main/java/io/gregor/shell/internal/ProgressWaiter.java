@@ -36,6 +36,20 @@ public final class ProgressWaiter {
         return session.get(CONSOLE) instanceof PrintStream chosen ? chosen : session.getConsole();
     }
 
+    /**
+     * Prints progress, and returns whether the client is still there. Only a write can tell that. A client that
+     * has asked for JSON gets a blank instead, which JSON allows before a value.
+     */
+    public static boolean show(CommandSession session, String text) {
+        PrintStream output = session.getConsole();
+        if (console(session).equals(output)) {
+            output.println(text);
+        } else {
+            output.print(' ');
+        }
+        return !output.checkError();
+    }
+
     static void printTo(CommandSession session, PrintStream console) {
         session.put(CONSOLE, console);
     }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -89,9 +90,17 @@ final class ReplyOutput extends OutputStream {
         }
     }
 
-    /** Sends the buffered output. Returns at once if another thread is sending. */
+    /** Sends the buffered output. It throws if the client has left, which a command's PrintStream only remembers. */
     @Override
-    public void flush() {
+    public void flush() throws ClosedChannelException {
+        sendBuffered();
+        if (isGone) {
+            throw new ClosedChannelException();
+        }
+    }
+
+    /** Returns at once if another thread is sending. */
+    private void sendBuffered() {
         if (isSending.compareAndSet(false, true)) {
             try {
                 for (byte[] bytes = take(); bytes.length > 0; bytes = take()) {
@@ -137,7 +146,7 @@ final class ReplyOutput extends OutputStream {
             unsent.writeBytes((cut + end + '\0' + status).getBytes(StandardCharsets.UTF_8));
             unsent.writeBytes(afterStatus.toByteArray());
         }
-        flush();
+        sendBuffered();
     }
 
     /** Whether the command has written since the last call, to a client that is still there. */

@@ -25,8 +25,8 @@ final class Offsets {
         return ask(calls, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
     }
 
-    private static Map<TopicPartition, Long> ask(
-            BrokerCalls calls, Collection<TopicPartition> partitions, long timestamp) {
+    /** The first offsets at or after a time, or -1. */
+    static Map<TopicPartition, Long> ask(BrokerCalls calls, Collection<TopicPartition> partitions, long timestamp) {
         Map<Integer, Map<TopicPartition, ListOffsetsPartition>> byLeader = new HashMap<>();
         for (TopicPartition partition : partitions) {
             TopicImage topic = calls.image().topics().getTopic(partition.topic());

@@ -1,26 +1,20 @@
 package io.gregor.shell.internal.topic;
 
 import io.gregor.api.records.RecordDecoder;
-import io.gregor.shared.fetch.FetchForUser;
 import io.gregor.shell.internal.output.Table;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
@@ -34,33 +28,28 @@ import org.jspecify.annotations.Nullable;
 public final class RecordReader {
     private static final int FETCH_BYTES = 256 * 1024;
 
-    /** A small compressed batch can have a record that does not fit into the node's heap. */
-    private static final int LARGEST_RECORD_BYTES = 8 * 1024 * 1024;
-
     private static final long LIMIT_MS = 30_000;
 
     private final BrokerCalls calls;
     private final int count;
     private final long deadlineMs;
-    private @Nullable RequestContext reader;
-    private List<RecordDecoder> decoders = List.of();
+    private final String name;
+    private final @Nullable RequestContext reader;
+    private final RecordDisplay display;
 
-    /** Reads up to this many records. */
-    public RecordReader(BrokerCalls calls, int count) {
+    /** Reads up to this many records as a user may see them, or with null as the broker's principal may. */
+    public RecordReader(
+            BrokerCalls calls, String name, int count, @Nullable RequestContext reader, List<RecordDecoder> decoders) {
         this.calls = calls;
+        this.name = name;
         this.count = count;
+        this.reader = reader;
+        this.display = new RecordDisplay(name, decoders, calls::note);
         this.deadlineMs = calls.time().hiResClockMs() + LIMIT_MS;
     }
 
-    /** Shows what a user may see, or with null the broker's principal, in the words of the plugins that know the topic. */
-    public RecordReader of(@Nullable RequestContext user, List<RecordDecoder> ofPlugins) {
-        reader = user;
-        decoders = ofPlugins;
-        return this;
-    }
-
     /** The last records, or the first from an offset on. Partitions are merged by time. */
-    public Table read(String name, OptionalInt only, OptionalLong from) {
+    public Table read(OptionalInt only, OptionalLong from) {
         TopicImage topic = Topics.find(calls.image(), name, only);
         List<TopicPartition> partitions =
                 only.isPresent() ? List.of(new TopicPartition(name, only.getAsInt())) : Topics.partitions(topic);
@@ -129,11 +118,7 @@ public final class RecordReader {
                     while (records.hasNext() && !isFull.getAsBoolean()) {
                         Record record = records.next();
                         if (record.offset() >= asked && record.offset() < span.end()) {
-                            found.add(ShownRecord.of(
-                                    span.partition().partition(),
-                                    record,
-                                    decoded(span, record, true),
-                                    decoded(span, record, false)));
+                            found.add(display.show(span.partition().partition(), record));
                         }
                         if (found.size() > count) {
                             found.remove();
@@ -150,38 +135,13 @@ public final class RecordReader {
         return found;
     }
 
-    private Optional<String> decoded(Span span, Record record, boolean isKey) {
-        ByteBuffer bytes = isKey ? record.key() : record.value();
-        try {
-            return bytes == null
-                    ? Optional.empty()
-                    : decoders.stream()
-                            .flatMap(one -> one
-                                    .decode(
-                                            span.topic().name(),
-                                            isKey,
-                                            bytes.asReadOnlyBuffer(),
-                                            List.of(record.headers()))
-                                    .stream())
-                            .findFirst();
-        } catch (RuntimeException | LinkageError ofPlugin) {
-            decoders = List.of();
-            calls.note("records are not decoded: " + ofPlugin.getMessage());
-            return Optional.empty();
-        }
-    }
-
     private boolean fits(Span span, MutableRecordBatch batch) {
-        try (CloseableIterator<Record> sizes = batch.skipKeyValueIterator(BufferSupplier.NO_CACHING)) {
-            while (sizes.hasNext()) {
-                if (sizes.next().sizeInBytes() > LARGEST_RECORD_BYTES) {
-                    calls.note("offsets " + batch.baseOffset() + " to " + batch.lastOffset() + " of " + span.partition()
-                            + " are missing: a record is larger than limitBytes=" + LARGEST_RECORD_BYTES);
-                    return false;
-                }
-            }
+        boolean fits = RecordSizes.fits(batch, BufferSupplier.NO_CACHING);
+        if (!fits) {
+            calls.note("offsets " + batch.baseOffset() + " to " + batch.lastOffset() + " of " + span.partition()
+                    + " are missing: " + RecordSizes.TOO_LARGE);
         }
-        return true;
+        return fits;
     }
 
     private boolean isLate() {
@@ -193,25 +153,8 @@ public final class RecordReader {
     }
 
     private MemoryRecords fetch(Span span, long offset) {
-        FetchRequest.PartitionData wanted = new FetchRequest.PartitionData(
-                span.topic().id(), offset, FetchRequest.INVALID_LOG_START_OFFSET, FETCH_BYTES, Optional.empty());
-        FetchResponseData response = calls.call(
-                        Topics.leader(span.topic(), span.partition().partition()),
-                        FetchForUser.of(
-                                reader,
-                                FetchRequest.Builder.forConsumer(
-                                        ApiKeys.FETCH.latestVersion(false), 0, 0, Map.of(span.partition(), wanted))),
-                        FetchResponse.class,
-                        BrokerCalls.READ_TIMEOUT_MS)
-                .data();
-        String failed = "partition=" + span.partition() + " cannot be read";
-        BrokerCalls.require(response.errorCode(), null, failed);
-        if (response.responses().isEmpty()) {
-            throw new IllegalArgumentException(failed + ": a quota throttles this broker's principal, see quota:list");
-        }
-        FetchResponseData.PartitionData data =
-                response.responses().get(0).partitions().get(0);
-        BrokerCalls.require(data.errorCode(), null, failed);
-        return (MemoryRecords) FetchResponse.recordsOrFail(data);
+        Fetches fetches = new Fetches(calls, span.topic(), reader);
+        return fetches.records(
+                fetches.ask(span.partition().partition(), offset, FETCH_BYTES, IsolationLevel.READ_UNCOMMITTED));
     }
 }

@@ -2,6 +2,7 @@ package io.gregor.shell.internal.topic;
 
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Row;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,8 +13,8 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code topic:read} keeps of a record. Immutable. */
-record ShownRecord(
+/** What a command keeps of a record to show it. Immutable. */
+public record ShownRecord(
         int partition,
         long offset,
         long timeMs,
@@ -58,21 +59,27 @@ record ShownRecord(
         return decoded == null ? bytes.cell() : new Cell(decoded, bytes.cell().value());
     }
 
-    static Table table(List<ShownRecord> records) {
+    /** A table with the columns of {@code topic:read}. */
+    public static Table table(List<ShownRecord> records) {
         Table table = new Table("PART=partition", "OFFSET", "TIME=timeMs", "KEY", "HEADERS", "VALUE");
-        records.forEach(one -> table.add(
-                        one.partition,
-                        one.offset,
-                        one.timeMs < 0 ? Cell.NONE : Cell.time(one.timeMs),
-                        cell(one.key, one.decodedKey),
-                        one.headers,
-                        cell(one.value, one.decodedValue))
-                .with("keyEncoding", one.key.encoding())
-                .with("keyBytes", one.key.sizeBytes())
-                .with("valueEncoding", one.value.encoding())
-                .with("valueBytes", one.value.sizeBytes())
-                .with("decodedKey", one.decodedKey)
-                .with("decodedValue", one.decodedValue));
+        records.forEach(one -> one.addTo(table));
         return table;
+    }
+
+    /** Adds this record to a {@link #table}. */
+    public Row addTo(Table table) {
+        return table.add(
+                        partition,
+                        offset,
+                        timeMs < 0 ? Cell.NONE : Cell.time(timeMs),
+                        cell(key, decodedKey),
+                        headers,
+                        cell(value, decodedValue))
+                .with("keyEncoding", key.encoding())
+                .with("keyBytes", key.sizeBytes())
+                .with("valueEncoding", value.encoding())
+                .with("valueBytes", value.sizeBytes())
+                .with("decodedKey", decodedKey)
+                .with("decodedValue", decodedValue);
     }
 }

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class ReplyOutputTest {
     }
 
     @Test
-    void sendsWhatIsThereAtEachFlush() {
+    void sendsWhatIsThereAtEachFlush() throws IOException {
         print("12 %\n");
         assertThat(client.text()).isEmpty();
 
@@ -100,7 +101,7 @@ class ReplyOutputTest {
     void bearsAClientThatHasGone() {
         client.close();
         print("a");
-        output.flush();
+        assertThatThrownBy(output::flush).isInstanceOf(ClosedChannelException.class);
         output.end(0);
 
         assertThat(client.text()).isEmpty();
@@ -133,7 +134,7 @@ class ReplyOutputTest {
 
         channel.close();
         reply.write('b');
-        reply.flush();
+        assertThatThrownBy(reply::flush).isInstanceOf(ClosedChannelException.class);
         assertThat(reply.hasProgressed()).isFalse();
     }
 }

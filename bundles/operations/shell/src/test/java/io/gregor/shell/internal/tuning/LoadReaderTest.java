@@ -1,4 +1,4 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.tuning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

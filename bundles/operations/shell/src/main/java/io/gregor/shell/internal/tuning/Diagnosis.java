@@ -1,4 +1,4 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.tuning;
 
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import java.util.Locale;

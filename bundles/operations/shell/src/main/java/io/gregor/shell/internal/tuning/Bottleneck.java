@@ -1,4 +1,4 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.tuning;
 
 /** The resource that delays requests. */
 enum Bottleneck {

@@ -1,4 +1,4 @@
-package io.gregor.shell.internal;
+package io.gregor.shell.internal.tuning;
 
 /**
  * The disk and CPU load of the machine. A metric that is not available is NaN. Immutable.

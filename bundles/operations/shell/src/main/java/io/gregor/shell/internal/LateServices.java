@@ -1,13 +1,13 @@
-package io.gregor.shell;
+package io.gregor.shell.internal;
 
 import org.jspecify.annotations.Nullable;
 
 /** Refuses a command whose service is away because the node starts or stops. Immutable. */
-final class LateServices {
+public final class LateServices {
     private LateServices() {}
 
     /** Returns the service, or throws an {@link IllegalArgumentException} that begins with {@code consequence}. */
-    static <T> T require(@Nullable T service, String consequence) {
+    public static <T> T require(@Nullable T service, String consequence) {
         if (service == null) {
             throw new IllegalArgumentException(
                     consequence + ": the node is still starting or stops, node:show shows which");

@@ -1,0 +1,55 @@
+package io.gregor.shell.internal.search;
+
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.utils.Time;
+
+/**
+ * Has a search rest in proportion to its work, report each second, and end in time. Waiting for a leader counts as work,
+ * so a search slows down with a busy broker or disk. Owned by the thread that runs the command.
+ */
+final class Pace {
+    private static final long REPORT_MS = 1_000;
+    private static final long TURN_MS = 10;
+
+    private final Time time;
+    private final int percent;
+    private final long endMs;
+    private final BooleanSupplier report;
+    private long workingSinceMs;
+    private long reportedMs;
+    private boolean isAbandoned;
+
+    /** {@code report} shows the progress, and returns whether anybody still reads it. */
+    Pace(Time time, Query query, BooleanSupplier report) {
+        this.time = time;
+        this.percent = query.pacePercent();
+        this.report = report;
+        workingSinceMs = time.hiResClockMs();
+        reportedMs = workingSinceMs;
+        endMs = workingSinceMs + query.limit().toMillis();
+    }
+
+    /** Called between pieces of work. Returns whether the search may go on. */
+    boolean next() {
+        long workedMs = time.hiResClockMs() - workingSinceMs;
+        return workedMs < TURN_MS ? mayGoOn() : rest(workedMs * (100 - percent) / percent);
+    }
+
+    /** Returns whether the search may go on. */
+    boolean rest(long ms) {
+        for (long leftMs = Math.min(ms, endMs - time.hiResClockMs()); leftMs > 0 && mayGoOn(); leftMs -= REPORT_MS) {
+            time.sleep(Math.min(leftMs, REPORT_MS));
+        }
+        workingSinceMs = time.hiResClockMs();
+        return mayGoOn();
+    }
+
+    private boolean mayGoOn() {
+        long nowMs = time.hiResClockMs();
+        if (nowMs - reportedMs >= REPORT_MS) {
+            reportedMs = nowMs;
+            isAbandoned |= !report.getAsBoolean();
+        }
+        return nowMs < endMs && !isAbandoned && !Thread.currentThread().isInterrupted();
+    }
+}

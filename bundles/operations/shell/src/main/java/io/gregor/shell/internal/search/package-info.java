@@ -1,0 +1,5 @@
+/** Searches the records of a topic. */
+@NullMarked
+package io.gregor.shell.internal.search;
+
+import org.jspecify.annotations.NullMarked;
