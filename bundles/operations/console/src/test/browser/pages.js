@@ -319,6 +319,36 @@ test('a topic shows new records, masked, with their markup as text, and takes a 
   assert.equal(await page.getByText('4111').count(), 0);
 });
 
+test('a search finds a record by markup and by a field, turns pages, and does not find a masked value', async () => {
+  await node.shell('topic:create searched');
+  await node.shell('transform:set searched cards --mask card');
+  const values = Array.from({length: 45}, (_, id) => JSON.stringify({id, card: '4111', note: id === 30 ? SCRIPT : 'plain'}));
+  kcat(values.join('\n') + '\n', '-P', '-t', 'searched');
+  await goTo('Topics');
+  await goTo('searched');
+  const search = panel('Search');
+  const find = async (text, condition) => {
+    await search.getByLabel('Text').fill(text);
+    await search.getByLabel('Condition').fill(condition);
+    await press(search, 'Search');
+  };
+  const firstOffset = search.locator('[data-title=Offset]').first();
+
+  await find('', '');
+  await press(search, 'Next');
+  await sees(firstOffset, /^20$/);
+  await press(search, 'Previous');
+  await sees(firstOffset, /^0$/);
+  await find('4111', '');
+  await sees(search, 'No record fits.');
+  await sees(search, 'filters=transforms-read');
+  await find(SCRIPT, 'value.id > 10');
+  await sees(firstOffset, /^30$/);
+  await sees(search, '100 % · 45 records searched');
+  await look('search');
+  assert.equal(await page.locator('main script, main img').count(), 0);
+});
+
 test('a group with markup as its name shows its lag, and is reset after a dry run', async () => {
   await goTo('Groups');
   await look('groups');

@@ -32,6 +32,10 @@ export class View {
     this.#afterDraw?.();
   }
 
+  get isOpen() {
+    return !this.#open.signal.aborted;
+  }
+
   close() {
     this.#open.abort();
   }

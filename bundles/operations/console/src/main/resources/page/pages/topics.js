@@ -1,12 +1,10 @@
-// The topics, and of one of them the newest records, the partitions and the settings.
+// The topics, and of one of them the records, the partitions and the settings.
 
-import {read} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
-import {count, time} from '../format.js';
+import {count} from '../format.js';
 import {badge, bar, crumbs, filtered, link, panel, table} from '../parts.js';
-
-const TAIL_MS = 2000;
+import {search, tail} from '../records.js';
 
 export default (view, topic) => (topic ? one(view, topic) : all(view));
 
@@ -41,42 +39,8 @@ function all(view) {
 }
 
 function one(view, topic) {
-  const parts = [tail, partitions, settings].map(part => part(view, topic));
-  view.show(() => [crumbs('topics', topic), parts[0](), h('div.pair', parts[1](), parts[2]())]);
-}
-
-function payload(decoded, text, encoding, none) {
-  if (text === null) return h('span.note', none);
-  return h('div.payload', decoded === null && encoding === 'base64' && [badge('base64'), ' '], decoded ?? text);
-}
-
-function tail(view, topic) {
-  const source = {words: ['topic:read', topic, '--count', '15']};
-  let isPaused = false;
-  view.poll(source, TAIL_MS, async () => {
-    const reply = isPaused ? {} : await read(source.words);
-    return isPaused ? {} : reply;
-  });
-  const draw = table(view, {
-    key: row => `${row.partition} ${row.offset}`,
-    none: 'There is no record that you may see.',
-    columns: [
-      {title: 'Time', cell: row => time(row.timeMs)},
-      {title: 'Partition', field: 'partition', number: count},
-      {title: 'Offset', field: 'offset', number: count},
-      {title: 'Key', wrap: true, cell: row => payload(row.decodedKey, row.key, row.keyEncoding, '–')},
-      {title: 'Value', wrap: true, cell: row => [
-        payload(row.decodedValue, row.value, row.valueEncoding, 'tombstone'),
-        h('div.note', row.headers.map(header => `${header.key}: ${header.value}`).join(' · ')),
-      ]},
-    ],
-  });
-  const toggle = () => {
-    isPaused = !isPaused;
-    view.redraw();
-  };
-  return () => panel('Newest records', source, rows => draw(rows.toReversed()),
-    !isPaused && !source.error && badge('live'), h('button', {onclick: toggle}, isPaused ? 'Resume' : 'Pause'));
+  const parts = [search, tail, partitions, settings].map(part => part(view, topic));
+  view.show(() => [crumbs('topics', topic), parts[0](), parts[1](), h('div.pair', parts[2](), parts[3]())]);
 }
 
 function partitions(view, topic) {

@@ -139,6 +139,7 @@ class ConsoleRightsIT {
                 .toList();
         try {
             assertThat(alice.get("/api/topic/read?arg=cards").status()).isEqualTo(403);
+            assertThat(alice.get("/api/topic/search?arg=cards").status()).isEqualTo(403);
             assertThat(alice.get("/api/contract/offenders").column("topic")).isEmpty();
             admin.createAcls(reads).all().get();
             await().atMost(LIMIT)
@@ -154,6 +155,14 @@ class ConsoleRightsIT {
             assertThat(alice.get("/api/topic/read?arg=cards.dead-letters").body())
                     .contains("(withheld)", "has(value.id)")
                     .doesNotContain("x4111");
+            for (String guess : List.of("cards&arg=x4111", "cards&arg=--where=value.card.startsWith('x')")) {
+                assertThat(as("admin").get("/api/topic/search?arg=" + guess).body())
+                        .contains("\"offset\":0");
+                assertThat(alice.get("/api/topic/search?arg=" + guess).body()).contains("\"records\":[]");
+            }
+            assertThat(alice.get("/api/topic/search?arg=cards.dead-letters&arg=x4111")
+                            .body())
+                    .contains("\"records\":[]");
             assertThat(List.of(
                             alice.change("transform:unset", "cards", "hidden"),
                             alice.change("contract:unset", "cards"),

@@ -49,6 +49,22 @@ public record AllowedCommand(String name, Need need, boolean isChange, List<Stri
                     "--count",
                     "--partition",
                     "--from"),
+            show(
+                    "topic:search",
+                    Need.NAMED,
+                    "The records that meet some criteria, as the user may see them",
+                    "--text",
+                    "--key",
+                    "--header",
+                    "--where",
+                    "--since",
+                    "--until",
+                    "--partition",
+                    "--from",
+                    "--to",
+                    "--count",
+                    "--for",
+                    "--continue"),
             list("group:offsets", Need.NAMED, "The lag of one group"),
             list("group:members", Need.NAMED, "The members of a group"),
             list("group:list", LOGIN, "Groups"),
@@ -89,8 +105,8 @@ public record AllowedCommand(String name, Need need, boolean isChange, List<Stri
                 .findFirst();
     }
 
-    private static AllowedCommand show(String name, Need need, String summary) {
-        return new AllowedCommand(name, need, false, List.of(), summary);
+    private static AllowedCommand show(String name, Need need, String summary, String... options) {
+        return new AllowedCommand(name, need, false, List.of(options), summary);
     }
 
     private static AllowedCommand list(String name, Need need, String summary, String... options) {
