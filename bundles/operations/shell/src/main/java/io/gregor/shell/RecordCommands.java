@@ -4,6 +4,7 @@ import io.gregor.api.records.RecordDecoder;
 import io.gregor.api.schemas.TypedRecords;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.shared.shell.JsonNames;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
@@ -195,9 +194,7 @@ public final class RecordCommands implements CommandSet {
         if (!caller.may(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic)) {
             return List.of();
         }
-        Map<String, String> settings =
-                cluster.image().configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic));
-        return settings.keySet().stream()
+        return PluginTopicConfigs.of(cluster.image(), topic).keySet().stream()
                 .filter(key -> key.startsWith("filter."))
                 .map(key -> key.split("\\.", 3)[1])
                 .distinct()
