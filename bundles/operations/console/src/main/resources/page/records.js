@@ -75,7 +75,7 @@ async function fill(view, page) {
   view.redraw();
   try {
     do {
-      // In the longer time, the node can give up on a partition that has no leader.
+      // The node skips a partition only after 15 s without a leader, so a call after an obstacle must last longer.
       const limits = [`--count=${PAGE - page.rows.length}`, `--for=${page.obstacle ? '20s' : '1s'}`];
       const {result, notes} = await read([...page.words, ...limits, ...(page.next ? [`--continue=${page.next}`] : [])]);
       page.rows.push(...result.records);

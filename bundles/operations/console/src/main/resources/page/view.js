@@ -27,7 +27,7 @@ export class View {
   }
 
   redraw() {
-    if (this.#open.signal.aborted || !this.#draw) return;
+    if (!this.isOpen || !this.#draw) return;
     render(this.#container, this.#draw());
     this.#afterDraw?.();
   }
@@ -63,7 +63,7 @@ export class View {
 
   /** Loads into a source at once, after each pause and after a change, but never while the tab is hidden. Ends with `isEnded`. */
   async poll(source, everyMs, load) {
-    while (!this.#open.signal.aborted && !source.isEnded) {
+    while (this.isOpen && !source.isEnded) {
       const waiting = new AbortController();
       const signal = AbortSignal.any([waiting.signal, this.#open.signal]);
       const woken = new Promise(wake => {

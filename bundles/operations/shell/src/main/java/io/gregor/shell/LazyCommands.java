@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.node.EngineThread;
 import io.gregor.shell.internal.CommandRunner;
 import java.time.Duration;
 import java.util.Objects;
@@ -39,9 +40,7 @@ public final class LazyCommands {
     @Activate
     void activate() {
         if (component.getBundleContext().getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STARTING) {
-            Thread timer = new Thread(this::loadLater, "gregor-shell-loader");
-            timer.setDaemon(true);
-            timer.start();
+            EngineThread.daemon("gregor-shell-loader", this::loadLater).start();
         } else {
             load();
         }

@@ -28,6 +28,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -194,12 +195,8 @@ public final class RecordCommands implements CommandSet {
         if (!caller.may(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic)) {
             return List.of();
         }
-        return PluginTopicConfigs.of(cluster.image(), topic).keySet().stream()
-                .filter(key -> key.startsWith("filter."))
-                .map(key -> key.split("\\.", 3)[1])
-                .distinct()
-                .sorted()
-                .toList();
+        Set<String> keys = PluginTopicConfigs.of(cluster.image(), topic).keySet();
+        return PluginTopicConfigs.filterNames(keys).stream().sorted().toList();
     }
 
     private @Nullable Conditions conditions(ParsedArguments words, Caller caller) {

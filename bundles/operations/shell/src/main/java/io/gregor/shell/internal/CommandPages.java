@@ -15,7 +15,7 @@ public interface CommandPages {
         return Map.of();
     }
 
-    /** Tells that Gogo gets a command of this name, which hides any plugin's. */
+    /** Called before a built-in command is registered, to warn of a plugin's command that has the same name. */
     default void claim(String name) {}
 
     /** The values that a plugin offers for an argument or option of its command. */

@@ -21,7 +21,7 @@ public record ApiTableBuilder(
     /**
      * Builds the next table. A key that has lost its last handler stays in it while the wait policy allows.
      *
-     * @param isChanged the other keys keep their entries
+     * @param isChanged selects the API keys to rebuild; the others keep their entries of the previous table
      */
     ApiTable build(List<BoundHandler> bound, ApiTable previous, Predicate<Short> isChanged) {
         filters.refresh();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Criteria {
     private Criteria() {}
 
-    /** A whole number also fits as Kafka's serializers for Integer and Long write it. */
+    /** Compares the whole key. A number also matches the bytes of Kafka's IntegerSerializer and LongSerializer. */
     static Predicate<Record> key(String text) {
         List<ByteBuffer> forms = forms(text);
         return record -> record.hasKey() && forms.contains(record.key());

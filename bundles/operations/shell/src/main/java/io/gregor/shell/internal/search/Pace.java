@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * Has a search rest in proportion to its work, report each second, and end in time. Waiting for a leader counts as work,
+ * Decides when a search sleeps, reports and ends. It sleeps in proportion to its work. Waiting for a leader counts as work,
  * so a search slows down with a busy broker or disk. Owned by the thread that runs the command.
  */
 final class Pace {

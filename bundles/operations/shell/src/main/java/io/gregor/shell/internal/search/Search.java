@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a topic's partitions one after the other, each up to the end that it had at first. Every record before the
- * position has been judged or is counted as left out, so the search can pause at any record. Its private methods return
- * false when it pauses. Owned by the thread that runs the command.
+ * position has been judged or is counted as left out, so the search can pause at any record. The methods that search
+ * or wait return false when it must pause. Owned by the thread that runs the command.
  */
 public final class Search {
     /** Longer than a broker's session, after which the partitions of a dead broker have new leaders. */
@@ -38,7 +38,7 @@ public final class Search {
     private final Chunks chunks = new Chunks(new Judge());
     private final Map<Integer, TopicLog.Range> ranges = new HashMap<>();
 
-    /** The leaders that have used up the patience. Their other partitions get one attempt. */
+    /** The leaders that have not answered for {@link #PATIENCE_MS}. Their other partitions get one attempt. */
     private final Set<Integer> silentLeaders = new HashSet<>();
 
     private Position position;

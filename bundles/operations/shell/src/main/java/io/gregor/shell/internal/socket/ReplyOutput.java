@@ -90,7 +90,7 @@ final class ReplyOutput extends OutputStream {
         }
     }
 
-    /** Sends the buffered output. It throws if the client has left, which a command's PrintStream only remembers. */
+    /** Sends the buffered output. Throws if the client has left; a command sees that only in its PrintStream's checkError. */
     @Override
     public void flush() throws ClosedChannelException {
         sendBuffered();

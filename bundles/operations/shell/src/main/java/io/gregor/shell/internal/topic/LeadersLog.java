@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a topic from its leaders. Owned by the thread that runs the command. */
 public final class LeadersLog implements TopicLog, AutoCloseable {
-    /** Below half of G1's smallest region, so that a response is an ordinary object. */
+    /** Below half of G1's smallest region, so that a response is no humongous object. */
     private static final int FETCH_BYTES = 480 * 1024;
 
     private final Supplier<BrokerCalls> connect;
