@@ -34,7 +34,7 @@ public final class AuthorizationService {
     public AuthorizationService(
             Map<String, Object> properties, @Reference Handover handover, @Reference AuthorizerServices authorizers) {
         Role role = Role.of(properties);
-        Authorization own = new RoleAuthorization(authorizers::current);
+        Authorization own = new RoleAuthorization(authorizers::current, () -> authorizers.watchers(role));
         slot = handover.slot(AuthorizationState.class, role);
         lasting = handover.services("authorization/" + role.property());
         state = slot.left().orElseGet(() -> register(lasting, role, own));

@@ -2,14 +2,18 @@ package io.gregor.dispatch;
 
 import io.gregor.dispatch.internal.authorization.ActiveAuthorizer;
 import io.gregor.dispatch.internal.authorization.Authorizers;
+import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.ServingState;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.server.authorizer.Authorizer;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -33,6 +37,7 @@ public final class AuthorizerServices {
     private final BundleContext context;
     private final Authorizers authorizers;
     private final BundleListener uninstalled = this::bundleChanged;
+    private final Map<Role, Watchers> watchers = new ConcurrentHashMap<>();
 
     /** Starts without an authorizer. */
     @Activate
@@ -83,6 +88,17 @@ public final class AuthorizerServices {
     /** The authorizer in force. */
     ActiveAuthorizer current() {
         return authorizers.choice().current();
+    }
+
+    /** Sets who learns what is denied to the requests of a role. */
+    void watchers(Role role, Watchers ofRole) {
+        watchers.put(role, ofRole);
+    }
+
+    /** Null until the role has a dispatch. */
+    @Nullable
+    Watchers watchers(Role role) {
+        return watchers.get(role);
     }
 
     /** Applies new serving states, by bundle id. */

@@ -1,6 +1,7 @@
 package io.gregor.dispatch;
 
 import io.gregor.dispatch.internal.authorization.ActiveAuthorizer;
+import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.internal.dispatch.Authorization;
 import java.util.Collection;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.security.authorizer.AclEntry;
 import org.apache.kafka.server.AuthHelper;
 import org.apache.kafka.server.authorizer.Authorizer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable. The authorization of one role. Calls the active authorizer, if there is one, through Kafka's
@@ -22,9 +24,11 @@ import org.apache.kafka.server.authorizer.Authorizer;
  */
 final class RoleAuthorization implements Authorization {
     private final Supplier<ActiveAuthorizer> authorizers;
+    private final Supplier<@Nullable Watchers> watchers;
 
-    RoleAuthorization(Supplier<ActiveAuthorizer> authorizers) {
+    RoleAuthorization(Supplier<ActiveAuthorizer> authorizers, Supplier<@Nullable Watchers> watchers) {
         this.authorizers = authorizers;
+        this.watchers = watchers;
     }
 
     private AuthHelper helper() {
@@ -48,7 +52,7 @@ final class RoleAuthorization implements Authorization {
 
     @Override
     public boolean isAllowed(RequestContext context, AclOperation operation, ResourceType type, String name) {
-        return helper().authorize(context, operation, type, name);
+        return isAllowed(context, operation, type, name, true, true);
     }
 
     @Override
@@ -59,7 +63,12 @@ final class RoleAuthorization implements Authorization {
             String name,
             boolean logAllowed,
             boolean logDenied) {
-        return helper().authorize(context, operation, type, name, logAllowed, logDenied, 1);
+        boolean isAllowed = helper().authorize(context, operation, type, name, logAllowed, logDenied, 1);
+        Watchers current = !isAllowed && logDenied ? watchers.get() : null;
+        if (current != null) {
+            current.denied(context, operation, type, name);
+        }
+        return isAllowed;
     }
 
     @Override
@@ -74,7 +83,16 @@ final class RoleAuthorization implements Authorization {
             ResourceType type,
             Collection<T> items,
             Function<T, String> name) {
-        return helper().filterByAuthorized(context, operation, type, items, name);
+        Set<String> allowed = helper().filterByAuthorized(context, operation, type, items, name);
+        Watchers current = allowed.size() < items.size() ? watchers.get() : null;
+        if (current != null && !current.isEmpty()) {
+            items.stream()
+                    .map(name)
+                    .filter(one -> !allowed.contains(one))
+                    .findFirst()
+                    .ifPresent(denied -> current.denied(context, operation, type, denied));
+        }
+        return allowed;
     }
 
     @Override

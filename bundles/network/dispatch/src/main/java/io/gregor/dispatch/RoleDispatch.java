@@ -92,6 +92,7 @@ public final class RoleDispatch implements SynchronousBundleListener {
                 faults.fatal("request handlers of the " + role.property()),
                 () -> system.getState() == Bundle.STOPPING);
         parts.bundles().onServingStates(authorizers::servingStates);
+        authorizers.watchers(role, parts.dispatcher().watchers());
         parts.registry().suspend();
         bundles.addBundleListener(this);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.dispatch.internal.FakeAuthorizer;
 import io.gregor.dispatch.internal.authorization.ActiveAuthorizer;
+import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.testing.FakeRequest;
 import java.util.List;
 import java.util.function.Function;
@@ -25,7 +26,7 @@ class RoleAuthorizationTest {
 
     @Test
     void everythingIsAllowedWithoutAuthorizer() {
-        RoleAuthorization open = new RoleAuthorization(() -> ActiveAuthorizer.OPEN);
+        RoleAuthorization open = new RoleAuthorization(() -> ActiveAuthorizer.OPEN, Watchers::new);
         assertThat(open.isOpen()).isTrue();
         assertThat(open.isAllowed(WHO, AclOperation.DELETE, ResourceType.TOPIC, "t"))
                 .isTrue();
@@ -39,7 +40,7 @@ class RoleAuthorizationTest {
     void authorizerDecidesWhereThereIsOne() {
         ActiveAuthorizer readers = ActiveAuthorizer.of(
                 new FakeAuthorizer((context, action) -> action.operation() == AclOperation.READ), new Metrics());
-        RoleAuthorization reading = new RoleAuthorization(() -> readers);
+        RoleAuthorization reading = new RoleAuthorization(() -> readers, Watchers::new);
         assertThat(reading.isOpen()).isFalse();
         assertThat(reading.allowedOperations(WHO, ResourceType.TOPIC, "t")).isEqualTo(1 << AclOperation.READ.code());
         assertThatThrownBy(() -> reading.requireCluster(WHO, AclOperation.ALTER))

@@ -28,6 +28,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component
 public final class FilterCommands implements CommandSet {
     private static final double NS_PER_US = 1_000;
+    private static final double NS_PER_MS = 1_000_000;
     private static final String ALL = "all";
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -38,11 +39,12 @@ public final class FilterCommands implements CommandSet {
             example = "filter:list state=out",
             details =
                     """
+                    `meanUs` is the time for which a call holds its thread, and `waitMeanMs` that of a suspended call.
                     The averages cover the time since the filter was registered. If `listeners` or `principals` is
                     empty, the filter applies to all of them. For the states, see docs/extend/filters.md#limits.""")
     @Descriptor("lists the filters in the order in which they are called, with their state, calls and faults")
     @JsonNames("role filter bundle apis listeners principals ranking fails state calls faults meanUs"
-            + " bytesPerCall reason")
+            + " bytesPerCall waits waitMeanMs reason")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
@@ -58,6 +60,8 @@ public final class FilterCommands implements CommandSet {
                 "FAULTS",
                 "MEAN-US",
                 "BYTES-PER-CALL",
+                "WAITS",
+                "WAIT-MEAN-MS",
                 "REASON");
         ByRole.sorted(dispatchers).forEach((role, view) -> view.filterRows()
                 .forEach(row -> table.add(
@@ -74,6 +78,10 @@ public final class FilterCommands implements CommandSet {
                         row.faults(),
                         Math.round(row.meanNs() / NS_PER_US),
                         row.calls() == 0 ? 0 : row.allocatedBytes() / row.calls(),
+                        row.delays().waits(),
+                        Math.round(row.delays().waitNs()
+                                / NS_PER_MS
+                                / Math.max(1, row.delays().waits())),
                         Cell.orBlank(row.reason()))));
         return table.matching(filters);
     }

@@ -30,8 +30,8 @@ class FilterCommandsTest {
         assertThat(commands.list(List.of()).text().lines().skip(1).map(line -> line.replaceAll(" +", " ")
                         .trim()))
                 .containsExactly(
-                        "broker masking b 1.0.0 Produce,10000 EXTERNAL all 5 closed IN 4 1 2 100",
-                        "broker audit b 1.0.0 Produce,10000 EXTERNAL all 5 closed OUT 4 1 2 100 it threw");
+                        "broker masking b 1.0.0 Produce,10000 EXTERNAL all 5 closed IN 4 1 2 100 2 500",
+                        "broker audit b 1.0.0 Produce,10000 EXTERNAL all 5 closed OUT 4 1 2 100 2 500 it threw");
     }
 
     @Test
@@ -62,7 +62,8 @@ class FilterCommandsTest {
                 4,
                 1,
                 2_100,
-                400);
+                400,
+                new FilterRow.Delays(2, 1_000_000_000, 0, 0));
     }
 
     private static DispatchView view(FilterRow... rows) {

@@ -2,6 +2,7 @@ package io.gregor.internal.dispatch;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,15 @@ public interface DispatchView {
      * The requests drive it, so it costs an idle node nothing. Replaces the previous task; null sets none.
      */
     void whileBusy(@Nullable Runnable task);
+
+    /** Shows the role's requests to a watcher, until {@link #unwatch} or the end of this service. */
+    void watch(RequestWatcher watcher);
+
+    /** Removes a watcher, which may still be called for a moment. */
+    void unwatch(RequestWatcher watcher);
+
+    /** Passes on the times so far of the selected requests whose responses are not written yet. */
+    void forEachInFlight(RequestWatcher selector, Consumer<TimedRequest> visitor);
 
     /** Requests that wait for a handler thread. */
     int queueDepth();

@@ -32,7 +32,23 @@ public record FilterRow(
         long calls,
         long faults,
         long meanNs,
-        long allocatedBytes) {
+        long allocatedBytes,
+        Delays delays) {
+
+    /**
+     * How a filter delays requests. Immutable.
+     *
+     * @param waits how often it has suspended a call
+     * @param waitNs how long all these waits took
+     * @param recent the calls and waits of about the last minute that took {@link #NOTICED_MS} or more
+     * @param recentNs how long those took together
+     */
+    public record Delays(long waits, long waitNs, long recent, long recentNs) {
+        /** Clients notice a delay of this length. */
+        public static final long NOTICED_MS = 10;
+
+        public static final Delays NONE = new Delays(0, 0, 0, 0);
+    }
     /** Whether a filter is used. */
     public enum State {
         /** It sees requests. */

@@ -339,6 +339,9 @@ public interface Replicas {
     /** Whether this broker leads the partition now. */
     boolean isLeader(TopicPartition partition);
 
+    /** The followers in the ISR that hold back the high watermark of a local leader at this moment. */
+    Set<Integer> awaitedFollowers(TopicPartition partition);
+
     /** The topic metrics that all appends and reads update. */
     BrokerTopicStats topicStats();
 }

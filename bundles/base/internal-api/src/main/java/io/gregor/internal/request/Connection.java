@@ -52,7 +52,7 @@ public interface Connection {
 
     /**
      * Stores the request in flight, so that it can be completed early when the connection drains. Dispatch sets it when
-     * it queues a request, and clears it when the processor takes the response. Processor thread.
+     * it queues a request, and clears it when the response is written or dropped.
      */
     default void inFlight(@Nullable ForceCompletable request) {}
 

@@ -411,6 +411,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     }
 
     @Override
+    public Set<Integer> awaitedFollowers(TopicPartition topicPartition) {
+        return queries.awaitedFollowers(topicPartition);
+    }
+
+    @Override
     public BrokerTopicStats topicStats() {
         return broker.logs().topicStats();
     }

@@ -182,8 +182,9 @@ public final class RequestIntake implements FrameIntake {
         connection.inFlight(source);
     }
 
-    private static void admit(ServedApi api, DispatchedRequest request) {
+    private void admit(ServedApi api, DispatchedRequest request) {
         RequestTrace.received(request, null);
+        dispatcher.watchers().arrived(request);
         if (!api.keepsBuffer()) {
             request.releaseBody();
         }

@@ -14,6 +14,7 @@ import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingBundles.Account;
 import io.gregor.internal.plugin.ServingBundles.KeyAccount;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.transport.ConnectionControl;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -172,13 +173,19 @@ public final class RoleBundles implements ServingBundles {
         return filters.inFlight(bundleId) + (bundle == null ? 0 : bundle.drain().inFlight());
     }
 
-    /** Only connections keep references to their requests, so this searches all connections. */
+    /** Only connections keep references to their requests, so this visits all connections. */
+    void forEachInFlight(Consumer<ForceCompletable> visitor) {
+        ConnectionControl control = connections;
+        if (control != null) {
+            control.forEachInFlight(visitor);
+        }
+    }
+
     @Override
     public void forceComplete(long bundleId) {
         HandlerBundle bundle = bundles.find(bundleId);
-        ConnectionControl control = connections;
-        if (bundle != null && control != null) {
-            control.forEachInFlight(request -> {
+        if (bundle != null) {
+            forEachInFlight(request -> {
                 if (request instanceof ConnectionSource source && source.isInFlightIn(bundle)) {
                     request.forceComplete();
                 }

@@ -7,13 +7,17 @@ import io.gregor.dispatch.internal.handler.HandlerRegistry;
 import io.gregor.dispatch.internal.handler.ParkedRequests;
 import io.gregor.dispatch.internal.handler.ServedApi;
 import io.gregor.dispatch.internal.handler.TrialHandler;
+import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.dispatch.internal.thread.HandlerPool;
 import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.dispatch.RequestWatcher;
+import io.gregor.internal.dispatch.TimedRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Shared: any thread. Reports the request queue, handlers and filters of one role to the shell and the deployer. */
@@ -23,6 +27,8 @@ public final class RoleDispatchView implements DispatchView {
     private final RequestChannel channel;
     private final HandlerPool pool;
     private final RoleMetrics metrics;
+    private final Watchers watchers;
+    private final RoleBundles bundles;
 
     public RoleDispatchView(RoleParts parts) {
         registry = parts.registry();
@@ -30,6 +36,8 @@ public final class RoleDispatchView implements DispatchView {
         channel = parts.channel();
         pool = parts.pool();
         metrics = parts.metrics();
+        watchers = parts.dispatcher().watchers();
+        bundles = parts.bundles();
     }
 
     @Override
@@ -50,6 +58,21 @@ public final class RoleDispatchView implements DispatchView {
     @Override
     public void whileBusy(@Nullable Runnable task) {
         metrics.whileBusy(task);
+    }
+
+    @Override
+    public void watch(RequestWatcher watcher) {
+        watchers.add(watcher);
+    }
+
+    @Override
+    public void unwatch(RequestWatcher watcher) {
+        watchers.remove(watcher);
+    }
+
+    @Override
+    public void forEachInFlight(RequestWatcher selector, Consumer<TimedRequest> visitor) {
+        bundles.forEachInFlight(request -> Watchers.showInFlight(request, selector, visitor));
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.gregor.dispatch.internal.request.PassedRequest;
 import io.gregor.dispatch.internal.request.QuotaMeter;
 import io.gregor.dispatch.internal.request.RequestTrace;
 import io.gregor.dispatch.internal.request.ResponseFilters;
+import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.dispatch.internal.thread.RequestChannel;
 import io.gregor.internal.dispatch.RecordFilters;
 import io.gregor.internal.dispatch.RequestRouter;
@@ -53,6 +54,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     private final LongSupplier clockNs;
     private final CompletedRequests completed;
     private final QuotaMeter meter;
+    private final Watchers watchers = new Watchers();
     private volatile BooleanSupplier isReplaced = () -> false;
 
     public RoleDispatcher(
@@ -286,6 +288,11 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     @Override
     public void completed(DispatchedRequest request) {
         completed.add(request);
+        watchers.completed(request);
+    }
+
+    public Watchers watchers() {
+        return watchers;
     }
 
     @Override

@@ -76,7 +76,20 @@ class PluginTextTest {
 
     private static FilterRow filter(String bundle, FilterRow.State state, String reason) {
         return new FilterRow(
-                "Masking", bundle, List.of(0), 0, List.of(), List.of(), "open", state, reason, 9, 5, 1000, 0);
+                "Masking",
+                bundle,
+                List.of(0),
+                0,
+                List.of(),
+                List.of(),
+                "open",
+                state,
+                reason,
+                9,
+                5,
+                1000,
+                0,
+                FilterRow.Delays.NONE);
     }
 
     private static Plugin plugin(String name, State state, String reason) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionRequestData.BrokerState;
 import org.apache.kafka.common.utils.Time;
@@ -216,6 +217,20 @@ public final class InSyncReplicas {
     @SuppressWarnings("ReferenceEquality") // Replica.equals compares only the broker and the partition
     private boolean isCurrent(Replica replica) {
         return remote.get(replica.brokerId()) == replica;
+    }
+
+    /** The followers in the maximal ISR that lack the first record after the high watermark. */
+    public Set<Integer> awaited(UnifiedLog leaderLog) {
+        long highWatermark = leaderLog.highWatermark();
+        if (highWatermark >= leaderLog.logEndOffset()) {
+            return Set.of();
+        }
+        Set<Integer> counted = state.maximalIsr();
+        return remote.values().stream()
+                .filter(replica -> counted.contains(replica.brokerId())
+                        && replica.stateSnapshot().logEndOffset() <= highWatermark)
+                .map(Replica::brokerId)
+                .collect(Collectors.toSet());
     }
 
     /** The followers in the ISR that have not caught up within {@code maxLagMs}. */

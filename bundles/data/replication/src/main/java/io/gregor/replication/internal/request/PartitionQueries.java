@@ -6,12 +6,14 @@ import io.gregor.replication.internal.partition.Leadership;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.PartitionReads;
 import io.gregor.replication.internal.partition.Partitions;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.metadata.LeaderAndIsr;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /** Looks up the epochs, the producers and the leader of a partition, which need not be here. Shared: any thread. */
 public final class PartitionQueries {
@@ -56,5 +58,14 @@ public final class PartitionQueries {
                 .getLeaderAndIsr(topicPartition.topic(), topicPartition.partition())
                 .map(known -> new KnownLeader(known.leader(), known.leaderEpoch()))
                 .orElse(new KnownLeader(LeaderAndIsr.NO_LEADER, RecordBatch.NO_PARTITION_LEADER_EPOCH));
+    }
+
+    /** Empty unless this broker leads the partition. */
+    public Set<Integer> awaitedFollowers(TopicPartition topicPartition) {
+        Partition partition = partitions.online(topicPartition);
+        UnifiedLog log = partition == null ? null : partition.log();
+        return partition == null || log == null
+                ? Set.of()
+                : partition.replicas().awaited(log);
     }
 }

@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.filter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.gregor.dispatch.internal.request.FilterDelays;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -31,12 +32,14 @@ public final class BoundFilter {
     private final ServiceReference<?> reference;
     private final Source source;
     private final @Nullable Bundle bundle;
+    private final String name;
     private final String bundleTitle;
     private final FilterOrder order;
     private final FilterSettings settings;
     private final FilterBudget budget;
     private final FilterCircuitBreaker circuitBreaker;
     private final FilterMetrics metrics = new FilterMetrics();
+    private final FilterDelays delays;
     private final LongAdder inFlight = new LongAdder();
     private volatile boolean used = true;
     private volatile boolean gone;
@@ -54,11 +57,15 @@ public final class BoundFilter {
             ServiceReference<?> reference, FilterKind kind, Source source, FilterOrder order, LongSupplier clockNs) {
         this.reference = reference;
         this.source = source;
+        this.name = reference.getProperty("component.name") instanceof String component
+                ? component
+                : "service " + reference.getProperty("service.id");
         this.order = order;
         this.bundle = reference.getBundle();
         this.bundleTitle = bundle == null ? "" : bundle.getSymbolicName() + " " + bundle.getVersion();
         this.settings = FilterProperties.read(reference, kind);
         this.budget = settings.budget();
+        this.delays = new FilterDelays(clockNs);
         this.circuitBreaker =
                 new FilterCircuitBreaker("filter=" + name() + " bundle=" + bundleTitle, settings, clockNs);
     }
@@ -69,8 +76,7 @@ public final class BoundFilter {
 
     /** The name of its component, or the service's id. */
     String name() {
-        Object name = reference.getProperty("component.name");
-        return name instanceof String component ? component : "service " + reference.getProperty("service.id");
+        return name;
     }
 
     /** The filter's bundle; null if the service was already unregistered when it was bound. */
@@ -100,6 +106,10 @@ public final class BoundFilter {
         return metrics;
     }
 
+    FilterDelays delays() {
+        return delays;
+    }
+
     /** The watchdog abandons a call after this time. */
     long limitNs() {
         return budget.limitNs();
@@ -108,6 +118,7 @@ public final class BoundFilter {
     /** Records a call that has returned. The call is a fault if it threw or exceeded the budget. */
     void recordCall(short apiKey, long ns, long bytes, @Nullable Throwable thrown) {
         metrics.call(ns, bytes);
+        delays.delayed(ns);
         String fault = thrown == null ? budget.violation(ns, bytes) : "it threw " + thrown;
         if (fault == null) {
             return;

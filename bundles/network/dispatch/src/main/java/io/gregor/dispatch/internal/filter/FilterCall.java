@@ -2,6 +2,9 @@ package io.gregor.dispatch.internal.filter;
 
 import io.gregor.api.Suspendable;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
+import io.gregor.dispatch.internal.request.FilterDelays;
+import io.gregor.dispatch.internal.request.FilterTimes;
+import io.gregor.dispatch.internal.request.RequestNotes;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +66,7 @@ final class FilterCall implements Suspendable {
     private @Nullable Thread caller;
     private boolean hasWaited;
     private long firstWaitNs;
+    private long waitStartNs;
     private long heldBytes;
 
     FilterCall(BoundFilter filter, DispatchedRequest request, FilterRegistry registry, Owner owner) {
@@ -101,11 +105,19 @@ final class FilterCall implements Suspendable {
             return slot.end() ? Outcome.LEFT : Outcome.ABANDONED;
         }
         registry.watchdog().begun();
+        RequestNotes notes = request.notes();
+        boolean isWatched = notes != null && notes.isWatched();
+        if (isWatched) {
+            times().callBegins(filter.name(), request.dispatcher().nowNs());
+        }
         Throwable thrown = call(code);
         if (!slot.end()) {
             return Outcome.ABANDONED;
         }
         filter.recordCall(request.apiKey(), slot.callNs(), slot.callBytes(), thrown);
+        if (isWatched || slot.callNs() >= FilterDelays.NOTICED_NS) {
+            times().callEnded(filter.name(), slot.callNs());
+        }
         if (thrown != null) {
             return Outcome.THREW;
         }
@@ -137,11 +149,19 @@ final class FilterCall implements Suspendable {
         owner.beforeWait();
         heldBytes = owner.heldBytes();
         filter.beginWait();
+        waitStartNs = request.dispatcher().nowNs();
+        times().waitBegins(filter.name(), waitStartNs);
         if (registry.waits().add(this, awaited.result(), nowNs + leftNs, heldBytes)) {
             return Outcome.SUSPENDED;
         }
+        times().waitEnds(filter.name(), waitStartNs);
         filter.endWait();
         return Outcome.NO_ROOM;
+    }
+
+    /** Waits and long calls are always noted, because a watch may begin before the request ends. */
+    private FilterTimes times() {
+        return request.ensureNotes().ensureFilterTimes();
     }
 
     /** Continues after {@link Owner#wake}. Handler thread. */
@@ -185,6 +205,9 @@ final class FilterCall implements Suspendable {
     }
 
     void wake() {
+        long nowNs = request.dispatcher().nowNs();
+        times().waitEnds(filter.name(), nowNs);
+        filter.delays().waited(nowNs - waitStartNs);
         owner.wake(this);
     }
 

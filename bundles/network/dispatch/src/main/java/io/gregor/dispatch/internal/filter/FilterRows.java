@@ -30,7 +30,8 @@ final class FilterRows {
                 metrics.calls(),
                 metrics.faults(),
                 metrics.meanNs(),
-                metrics.allocatedBytes());
+                metrics.allocatedBytes(),
+                filter.delays().totals());
     }
 
     private static FilterRow.State state(boolean isOut, ServingState servingState) {

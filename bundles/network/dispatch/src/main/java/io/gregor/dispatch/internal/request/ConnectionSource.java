@@ -44,6 +44,7 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     private boolean isThrottledByHandler;
     private Kind kind = Kind.NOTHING;
     private @Nullable Send send;
+    private int responseBytes;
 
     /** Set by {@link #newRequest}, before another thread sees this object. */
     @SuppressWarnings("NullAway.Init")
@@ -192,6 +193,7 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     private void post(Kind responseKind, @Nullable Send bytes) {
         kind = responseKind;
         send = bytes;
+        responseBytes = bytes == null ? 0 : (int) bytes.size();
         request.times().markResponded(nowNs());
         RequestTrace.responded(request, responseKind, bytes);
         connection.post(this);
@@ -259,6 +261,10 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
         }
     }
 
+    int responseBytes() {
+        return responseBytes;
+    }
+
     @Override
     public Kind kind() {
         return kind;
@@ -275,12 +281,12 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
     @Override
     public void dequeued(long nowNs) {
         request.times().markResponseDequeued(nowNs);
-        connection.inFlight(null);
     }
 
     @Override
     public void completed(long nowNs) {
         request.times().markCompleted(nowNs);
+        connection.inFlight(null);
         RequestNotes notes = request.notes();
         if (notes != null && notes.onCompleted != null) {
             send = null; // a purgatory may keep a completed request for long

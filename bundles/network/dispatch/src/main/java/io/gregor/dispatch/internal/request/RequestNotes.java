@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handed from thread to thread with the request. Data that few requests have: the bodies for the request log, the
- * cost of record conversion, the topics that filters have refused or closed, and the release of filtered records.
+ * cost of record conversion, the topics that filters have refused or closed, the time in filters, and the release of
+ * filtered records.
  */
 public final class RequestNotes {
     @Nullable
@@ -25,6 +26,9 @@ public final class RequestNotes {
     @Nullable
     Map<Errors, Integer> topicErrors;
 
+    volatile @Nullable FilterTimes filterTimes;
+    boolean isWatched;
+
     private @Nullable Function<String, @Nullable String> closures;
     private long conversionNs;
     private long temporaryMemoryBytes;
@@ -32,6 +36,20 @@ public final class RequestNotes {
     void recordsConverted(long memoryBytes, long ns) {
         temporaryMemoryBytes = memoryBytes;
         conversionNs = ns;
+    }
+
+    /** Whether a watcher wants to know even its shortest calls of filters. */
+    public boolean isWatched() {
+        return isWatched;
+    }
+
+    public FilterTimes ensureFilterTimes() {
+        FilterTimes times = filterTimes;
+        if (times == null) {
+            times = new FilterTimes();
+            filterTimes = times;
+        }
+        return times;
     }
 
     public long conversionNs() {

@@ -1,7 +1,9 @@
 package io.gregor.dispatch.internal.request;
 
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.server.quota.ClientQuotaType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handed from thread to thread with the request. The throttle times that quotas demand for one request. The longest one
@@ -48,6 +50,16 @@ final class RequestThrottle {
     /** The quota that demands the longest time. */
     ClientQuotaType strictestQuota() {
         return otherQuotaMs > requestQuotaMs ? otherQuota : ClientQuotaType.REQUEST;
+    }
+
+    /** The quota behind a response's throttle time; null for a plugin's demand. A longer time is the controller's. */
+    @Nullable
+    ClientQuotaType quotaOf(long throttleNs) {
+        if (TimeUnit.NANOSECONDS.toMillis(throttleNs) > Math.max(requestQuotaMs, otherQuotaMs)) {
+            return ClientQuotaType.CONTROLLER_MUTATION;
+        }
+        boolean isDemanded = otherQuotaMs > requestQuotaMs && otherQuota == ClientQuotaType.REQUEST;
+        return isDemanded ? null : strictestQuota();
     }
 
     /**

@@ -67,6 +67,19 @@ public final class RequestTimes {
         completedNs = nowNs;
     }
 
+    /** A copy in which the current stage ends now, and the later ones take no time. */
+    RequestTimes until(long nowNs) {
+        RequestTimes copy = new RequestTimes(receivedNs);
+        copy.dequeuedNs = dequeuedNs == 0 ? nowNs : dequeuedNs;
+        copy.localDoneNs = localDoneNs;
+        copy.callbackStartNs = callbackStartNs;
+        copy.callbackNs = callbackNs;
+        copy.markResponded(respondedNs == 0 ? nowNs : respondedNs);
+        copy.responseDequeuedNs = responseDequeuedNs;
+        copy.markCompleted(nowNs);
+        return copy;
+    }
+
     /** How long handler threads have worked on the request so far. */
     long threadNs(long nowNs) {
         long untilNs = isLocalDone() ? localDoneNs : nowNs;

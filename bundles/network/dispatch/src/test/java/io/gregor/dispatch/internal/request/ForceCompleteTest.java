@@ -84,7 +84,7 @@ class ForceCompleteTest {
     }
 
     @Test
-    void connectionForgetsTheRequestWhenItsResponseIsTaken() {
+    void connectionForgetsTheRequestWhenItsResponseIsWritten() {
         services.add(Request::respondNothing, 0, HEARTBEAT);
         queue();
         assertThat(connection.inFlight).isNotNull();
@@ -92,6 +92,8 @@ class ForceCompleteTest {
 
         OutgoingResponse response = connection.posted.remove();
         response.dequeued(1);
+        assertThat(connection.inFlight).isNotNull();
+        response.completed(2);
 
         assertThat(connection.inFlight).isNull();
     }
