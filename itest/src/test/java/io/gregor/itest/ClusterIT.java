@@ -22,6 +22,7 @@ import io.gregor.itest.replication.ReplicaShellCases;
 import io.gregor.itest.replication.TieredReplicaCases;
 import io.gregor.itest.replication.WaitingProduceCases;
 import io.gregor.itest.settings.PluginSettingsCases;
+import io.gregor.itest.shell.ExplainCases;
 import io.gregor.itest.transactions.TransactionFailoverCases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
@@ -81,6 +82,9 @@ class ClusterIT {
 
     @Nested
     class ReplicaShell extends ReplicaShellCases {}
+
+    @Nested
+    class Explain extends ExplainCases {}
 
     @Nested
     class Damage extends DamageCases {}

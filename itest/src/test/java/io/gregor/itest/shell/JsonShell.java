@@ -22,7 +22,7 @@ record JsonShell(GregorProcess node) {
                 .containsExactlyInAnyOrderElementsOf(object.names()));
     }
 
-    private static List<String> names(JsonNode document, List<String> path) {
+    static List<String> names(JsonNode document, List<String> path) {
         JsonNode found = document.isArray() ? document.path(0) : document;
         for (String name : path) {
             found = found.path(name).isArray() ? found.path(name).path(0) : found.path(name);

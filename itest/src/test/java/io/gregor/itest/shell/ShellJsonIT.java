@@ -37,6 +37,7 @@ class ShellJsonIT {
             "acl:list",
             "acl:test",
             "certificate:list",
+            "client:explain",
             "filter:list",
             "quota:list",
             "reassignment:list",

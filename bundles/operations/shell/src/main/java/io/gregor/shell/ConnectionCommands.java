@@ -12,17 +12,16 @@ import io.gregor.shell.internal.ByRole;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.QuotaPrecedence;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.DurationText;
 import io.gregor.shell.internal.output.Row;
 import io.gregor.shell.internal.output.Table;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -70,7 +69,10 @@ public final class ConnectionCommands implements CommandSet {
         ByRole.sorted(transports).forEach((role, transport) -> {
             QuotaView view = ByRole.sorted(quotas).get(role);
             List<ThrottledRow> throttled = view == null ? List.of() : view.throttled();
-            transport.connections().forEach(row -> add(table, role, row).with("throttledBy", quota(row, throttled)));
+            transport.connections().forEach(row -> add(table, role, row)
+                    .with(
+                            "throttledBy",
+                            QuotaPrecedence.keyThatThrottles(row, throttled).orElse(null)));
         });
         return table.matching(filters);
     }
@@ -94,18 +96,6 @@ public final class ConnectionCommands implements CommandSet {
                 .with("clientSoftware", Cell.orNone(software[0]))
                 .with("clientVersion", software.length < 2 ? null : software[1])
                 .with("throttledMs", row.throttledMs());
-    }
-
-    /** Quotas know users, not connections. Of a user's throttles, the one that ends with the connection's is its own. */
-    private static @Nullable String quota(ConnectionRow row, List<ThrottledRow> throttled) {
-        if (row.throttledMs() == 0) {
-            return null;
-        }
-        return throttled.stream()
-                .filter(one -> row.principal().endsWith(":" + one.user()))
-                .min(Comparator.comparingLong(one -> Math.abs(one.remainingMs() - row.throttledMs())))
-                .map(one -> QuotaCommands.key(one.type()))
-                .orElse(null);
     }
 
     /** Returns the mute state, with the remaining throttle time if the connection is throttled. */

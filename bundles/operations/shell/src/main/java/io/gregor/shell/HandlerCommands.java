@@ -18,7 +18,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about API handlers. Shared: any thread. */
+/** Commands about API handlers and the queue before them. Shared: any thread. */
 @Component
 public final class HandlerCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -75,5 +75,20 @@ public final class HandlerCommands implements CommandSet {
 
     private static String shortName(String component) {
         return component.substring(component.lastIndexOf('.') + 1);
+    }
+
+    @Command(name = "queue:show", example = "queue:show")
+    @Descriptor("shows each request queue with its waiting requests, and how many handler threads are busy")
+    @JsonNames("queues{role waiting capacity handlerThreads busy}")
+    public Table show() {
+        Table table = new Table("ROLE", "WAITING", "CAPACITY", "HANDLER-THREADS", "BUSY");
+        ByRole.sorted(dispatchers)
+                .forEach((role, dispatch) -> table.add(
+                        role,
+                        dispatch.queueDepth(),
+                        dispatch.queueCapacity(),
+                        dispatch.handlerThreads(),
+                        dispatch.busyHandlerThreads()));
+        return table.inField("queues");
     }
 }

@@ -19,8 +19,6 @@ import java.util.TreeMap;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.image.ClientQuotasImage;
-import org.apache.kafka.server.config.QuotaConfig;
-import org.apache.kafka.server.quota.ClientQuotaType;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -67,18 +65,8 @@ public final class QuotaCommands implements CommandSet {
 
     private static boolean isMeasuredBy(
             QuotaPrecedence precedence, ClientQuotaEntity entity, String key, ThrottledRow one) {
-        return key.equals(key(one.type()))
+        return key.equals(QuotaPrecedence.key(one.type()))
                 && precedence.entity(key, one.user(), one.clientId()).equals(Optional.of(entity));
-    }
-
-    /** The key of the quota of this type. */
-    static String key(ClientQuotaType type) {
-        return switch (type) {
-            case PRODUCE -> QuotaConfig.PRODUCER_BYTE_RATE_OVERRIDE_CONFIG;
-            case FETCH -> QuotaConfig.CONSUMER_BYTE_RATE_OVERRIDE_CONFIG;
-            case REQUEST -> QuotaConfig.REQUEST_PERCENTAGE_OVERRIDE_CONFIG;
-            case CONTROLLER_MUTATION -> QuotaConfig.CONTROLLER_MUTATION_RATE_OVERRIDE_CONFIG;
-        };
     }
 
     /** Returns the number of throttled connections and the longest remaining throttle time. */

@@ -51,7 +51,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Commands that write, read and search the records of a topic. Shared: any thread. */
 @Component
 public final class RecordCommands implements CommandSet {
-    /** Half of the shell's workers. */
+    /** Each takes one of the shell's workers, and up to a core. */
     private static final int MOST_SEARCHES = 2;
 
     private static final Duration LONGEST_SEARCH = Duration.ofHours(1);

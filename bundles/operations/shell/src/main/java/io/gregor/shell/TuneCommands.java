@@ -1,6 +1,8 @@
 package io.gregor.shell;
 
 import io.gregor.internal.dispatch.DispatchView;
+import io.gregor.internal.quota.QuotaView;
+import io.gregor.internal.quota.QuotaView.ThrottledRow;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
@@ -13,6 +15,8 @@ import io.gregor.shell.internal.tuning.LoadReader;
 import io.gregor.shell.internal.tuning.MachineLoad;
 import io.gregor.shell.internal.tuning.RoleLoad;
 import io.gregor.shell.internal.tuning.TuningTable;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,25 +40,38 @@ public final class TuneCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Map.Entry<Map<String, Object>, QuotaView>> quotas = List.of();
+
     @Command(
             name = "tune:show",
             example = "tune:show broker",
             details =
                     """
-                    The bottleneck is `handlers`, `network`, `disk`, `clients`, `none` or `unknown`. Each figure is a
-                    time in milliseconds, a ratio or a count. Its state is `ok`, `look` if it needs your attention, or
-                    `too few` if there were too few requests to judge. See docs/operate/tuning.md.""")
+                    The bottleneck is `handlers`, `network`, `disk`, `clients`, `filter`, `quota`, `none` or `unknown`.
+                    Each figure is a time in milliseconds, a ratio or a count. Its state is `ok`, `look` if it needs your
+                    attention, or `too few` if there were too few requests to judge. See docs/operate/tuning.md.""")
     @Descriptor("names the bottleneck of the last minute, with the metrics behind it and the setting to change")
     @Arguments("[ROLE]: broker or controller; default: all roles of this node")
     @JsonNames("roles{role bottleneck advice figures{role figure value good state}}")
     public Details show(ParsedArguments words) throws InterruptedException {
         Optional<String> wanted = words.find(0);
-        MachineLoad machine = reading.machine();
+        Map<String, List<ThrottledRow>> throttled = new HashMap<>();
+        MachineLoad machine = reading.machine(() -> ByRole.sorted(quotas).forEach((role, view) -> throttled
+                .computeIfAbsent(role, any -> new ArrayList<>())
+                .addAll(view.throttled())));
         SortedMap<String, TransportView> transportOf = ByRole.sorted(transports);
         SortedMap<String, RoleLoad> readings = new TreeMap<>();
         ByRole.sorted(dispatchers).forEach((role, dispatch) -> {
             if (wanted.isEmpty() || wanted.get().equals(role)) {
-                readings.put(role, readings(role, dispatch, transportOf.get(role), machine));
+                readings.put(
+                        role,
+                        readings(
+                                role,
+                                dispatch,
+                                transportOf.get(role),
+                                machine,
+                                throttled.getOrDefault(role, List.of())));
             }
         });
         if (readings.isEmpty()) {
@@ -65,7 +82,11 @@ public final class TuneCommands implements CommandSet {
     }
 
     private RoleLoad readings(
-            String role, DispatchView dispatch, @Nullable TransportView transport, MachineLoad machine) {
+            String role,
+            DispatchView dispatch,
+            @Nullable TransportView transport,
+            MachineLoad machine,
+            List<ThrottledRow> throttled) {
         int processors = transport == null
                 ? 0
                 : transport.listeners().stream()
@@ -78,6 +99,8 @@ public final class TuneCommands implements CommandSet {
                 dispatch.handlerThreads(),
                 transport == null ? Double.NaN : transport.networkIdleRatio(),
                 processors,
-                machine);
+                machine,
+                dispatch.filterRows(),
+                throttled);
     }
 }

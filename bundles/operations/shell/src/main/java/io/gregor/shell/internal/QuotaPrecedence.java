@@ -1,13 +1,19 @@
 package io.gregor.shell.internal;
 
+import io.gregor.internal.quota.QuotaView.ThrottledRow;
+import io.gregor.internal.transport.TransportView.ConnectionRow;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.image.ClientQuotasImage;
+import org.apache.kafka.server.config.QuotaConfig;
+import org.apache.kafka.server.quota.ClientQuotaType;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the quota entity that applies to a client, with Kafka's precedence, and formats entities. Immutable. */
@@ -50,6 +56,27 @@ public final class QuotaPrecedence {
                 .map(type -> type + "="
                         + Optional.ofNullable(entity.entries().get(type)).orElse(DEFAULT))
                 .collect(Collectors.joining(" "));
+    }
+
+    /** The key of the quota of this type. */
+    public static String key(ClientQuotaType type) {
+        return switch (type) {
+            case PRODUCE -> QuotaConfig.PRODUCER_BYTE_RATE_OVERRIDE_CONFIG;
+            case FETCH -> QuotaConfig.CONSUMER_BYTE_RATE_OVERRIDE_CONFIG;
+            case REQUEST -> QuotaConfig.REQUEST_PERCENTAGE_OVERRIDE_CONFIG;
+            case CONTROLLER_MUTATION -> QuotaConfig.CONTROLLER_MUTATION_RATE_OVERRIDE_CONFIG;
+        };
+    }
+
+    /** Quotas know users, not connections. Of a user's throttles, the one that ends with the connection's is its own. */
+    public static Optional<String> keyThatThrottles(ConnectionRow row, List<ThrottledRow> throttled) {
+        if (row.throttledMs() == 0) {
+            return Optional.empty();
+        }
+        return throttled.stream()
+                .filter(one -> row.principal().endsWith(":" + one.user()))
+                .min(Comparator.comparingLong(one -> Math.abs(one.remainingMs() - row.throttledMs())))
+                .map(one -> key(one.type()));
     }
 
     /** A value without needless digits. */

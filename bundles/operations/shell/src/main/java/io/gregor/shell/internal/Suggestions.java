@@ -46,6 +46,7 @@ public final class Suggestions {
             Map.entry("config KEY", KEYS),
             Map.entry("config KEY=VALUE", KEYS),
             Map.entry("filter NAME", new Source("FILTER", "filter:list")),
+            Map.entry("CLIENT", new Source("CLIENT-ID", "connection:list")),
             Map.entry("CONNECTION", new Source("CONNECTION", "connection:list")),
             Map.entry("CHANGE", new Source("CHANGE", "change:list", "--local")),
             Map.entry("ROLE", new Source("ROLE", "queue:show")),
@@ -58,6 +59,8 @@ public final class Suggestions {
             List.of("json", "text"),
             "--protocol",
             List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
+            "client:explain --by",
+            List.of("client-id", "principal", "address", "group"),
             "TO",
             List.of("earliest", "latest"),
             "LEVEL",
@@ -106,7 +109,9 @@ public final class Suggestions {
             return columns(page).map(column -> begun.startsWith("-") ? "-" + column : column);
         }
         if (takesValue.test(previous)) {
-            return VALUES.getOrDefault(previous, pages.suggest(page.name(), previous)).stream();
+            List<String> ofCommand =
+                    VALUES.getOrDefault(page.name() + " " + previous, pages.suggest(page.name(), previous));
+            return VALUES.getOrDefault(previous, ofCommand).stream();
         }
         if (begun.startsWith("-")) {
             Stream<String> options = forms.stream()

@@ -1,11 +1,11 @@
 package io.gregor.cluster.internal.rollout;
 
 import io.gregor.cluster.internal.call.CallFaults;
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.rollout.Change;
+import io.gregor.shared.payload.JsonPayload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

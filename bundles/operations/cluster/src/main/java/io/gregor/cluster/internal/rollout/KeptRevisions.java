@@ -1,6 +1,6 @@
 package io.gregor.cluster.internal.rollout;
 
-import io.gregor.cluster.internal.call.JsonPayload;
+import io.gregor.shared.payload.JsonPayload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

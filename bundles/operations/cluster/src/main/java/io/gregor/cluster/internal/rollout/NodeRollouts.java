@@ -1,6 +1,5 @@
 package io.gregor.cluster.internal.rollout;
 
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterNode;
@@ -9,6 +8,7 @@ import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.internal.rollout.Rollouts;
+import io.gregor.shared.payload.JsonPayload;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

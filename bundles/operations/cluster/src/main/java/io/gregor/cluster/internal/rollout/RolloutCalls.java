@@ -1,9 +1,9 @@
 package io.gregor.cluster.internal.rollout;
 
 import io.gregor.cluster.internal.call.CallFaults;
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.cluster.Peers;
+import io.gregor.shared.payload.JsonPayload;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.gregor.cluster.internal.update;
 
 import io.gregor.cluster.internal.call.CallFaults;
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.cluster.internal.rollout.NodeRollouts;
 import io.gregor.cluster.internal.rollout.RolloutHost;
@@ -15,6 +14,7 @@ import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.cluster.ClusterUpdateState;
 import io.gregor.internal.rollout.ClusterUpdates;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.payload.JsonPayload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gregor.cluster.internal.update;
 
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.cluster.internal.judge.Watch;
+import io.gregor.shared.payload.JsonPayload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

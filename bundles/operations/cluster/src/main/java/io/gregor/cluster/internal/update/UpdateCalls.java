@@ -1,11 +1,11 @@
 package io.gregor.cluster.internal.update;
 
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.cluster.internal.judge.Watch;
 import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.stop.StartCheck;
 import io.gregor.cluster.internal.update.UpdateCall.Answer;
 import io.gregor.internal.cluster.Peers;
+import io.gregor.shared.payload.JsonPayload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

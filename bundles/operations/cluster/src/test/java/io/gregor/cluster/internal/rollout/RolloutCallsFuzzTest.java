@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.cluster.internal.judge.ApiTraffic;
 import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.payload.JsonPayload;
 import io.gregor.testing.Fuzzer;
 import java.io.UncheckedIOException;
 import java.util.List;

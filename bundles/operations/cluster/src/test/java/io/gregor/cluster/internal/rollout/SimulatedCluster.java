@@ -2,7 +2,6 @@ package io.gregor.cluster.internal.rollout;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.cluster.internal.call.CallFaults;
-import io.gregor.cluster.internal.call.JsonPayload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
@@ -16,6 +15,7 @@ import io.gregor.internal.rollout.Candidate;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
+import io.gregor.shared.payload.JsonPayload;
 import io.gregor.testing.ManualTime;
 import java.nio.file.Path;
 import java.time.Duration;

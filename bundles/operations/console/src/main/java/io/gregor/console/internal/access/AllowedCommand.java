@@ -29,6 +29,7 @@ public record AllowedCommand(String name, Need need, boolean isChange, List<Stri
             list("processor:list", DESCRIBE, "Network threads"),
             list("connection:list", DESCRIBE, "Connections"),
             show("queue:show", DESCRIBE, "The request queues"),
+            show("client:explain", DESCRIBE, "Why a client is slow", "--by", "--for"),
             show("tune:show", DESCRIBE, "The bottleneck of the last minute"),
             list("handler:list", DESCRIBE, "API keys and their handlers"),
             list("filter:list", DESCRIBE, "Request filters"),

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CommandServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.shell.internal.CommandServer");
-    private static final int WORKERS = 4;
+    private static final int WORKERS = 8;
     private static final int WAITING = 128;
     private static final long IDLE_WORKER_S = 30;
     private static final long PAUSE_MS = 1_000;

@@ -4,6 +4,7 @@ import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Table;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -75,6 +76,13 @@ public final class Groups {
             }
         });
         return calls.withNotes(table);
+    }
+
+    /** Passes on the client id and address of the member that has each partition. */
+    public void forEachOwner(BiConsumer<String, String> action) {
+        GroupSurvey.ask(calls, isVisible, groups -> groups.stream()
+                .flatMap(group -> group.owners.values().stream())
+                .forEach(owner -> action.accept(owner.clientId(), owner.host().replaceFirst("^/", ""))));
     }
 
     /** Asks the coordinators, and then the leaders, so that no committed offset is newer than its end offset. */

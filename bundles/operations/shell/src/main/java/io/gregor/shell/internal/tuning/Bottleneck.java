@@ -10,6 +10,10 @@ enum Bottleneck {
     DISK,
     /** Clients that read their responses slowly. */
     CLIENTS,
+    /** A filter that waits or works long. */
+    FILTER,
+    /** A quota that throttles clients. */
+    QUOTA,
     /** No bottleneck. */
     NONE,
     /** There are too few requests to tell. */

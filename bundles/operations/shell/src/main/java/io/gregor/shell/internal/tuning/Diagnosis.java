@@ -2,6 +2,8 @@ package io.gregor.shell.internal.tuning;
 
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the bottleneck of a role from its metrics, and the setting to change. Immutable.
@@ -38,8 +40,20 @@ record Diagnosis(Bottleneck bottleneck, String advice) {
     /** Above this pressure stall ratio, the machine itself lacks disk or CPU capacity. */
     static final double LONG_WAIT_RATIO = 0.4;
 
-    /** Evaluates the metrics of one role. */
+    /** Evaluates the metrics of one role. Filters and quotas are named beside any other bottleneck. */
     static Diagnosis of(RoleLoad readings) {
+        Diagnosis resources = ofResources(readings);
+        boolean isFound = resources.bottleneck != Bottleneck.NONE && resources.bottleneck != Bottleneck.UNKNOWN;
+        return Stream.of(
+                        Optional.of(resources).filter(any -> isFound),
+                        HeldClients.byFilter(readings.filters()),
+                        HeldClients.byQuota(readings.throttled()))
+                .flatMap(Optional::stream)
+                .reduce((first, next) -> new Diagnosis(first.bottleneck, first.advice + "; also " + next.advice))
+                .orElse(resources);
+    }
+
+    private static Diagnosis ofResources(RoleLoad readings) {
         MetricsSummary metricsSummary = readings.metricsSummary();
         if (isTooFew(readings)) {
             return new Diagnosis(Bottleneck.UNKNOWN, tooFew(readings));

@@ -21,6 +21,7 @@ public final class LoadReader {
     private static final String REQUESTS = ":type=RequestMetrics,name=RequestsPerSec,*";
     private static final String FLUSHES = "kafka.log:type=LogFlushStats,name=LogFlushRateAndTimeMs";
     private static final double MINUTE_S = 60;
+    private static final int STEPS = 10;
     private static final Pattern SOME = Pattern.compile("some avg10=[\\d.]+ avg60=([\\d.]+)");
 
     private final MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
@@ -39,13 +40,18 @@ public final class LoadReader {
 
     /**
      * Reads the machine's load. Blocks for a second to sample flushes, because Kafka's mean covers the whole uptime.
+     *
+     * @param meanwhile runs several times in that second
      */
-    public MachineLoad machine() throws InterruptedException {
+    public MachineLoad machine(Runnable meanwhile) throws InterruptedException {
         ObjectName flushes = name(FLUSHES);
-        double beforeMs = flushedMs(flushes);
+        double beforeMs = flushedMs();
         long startNs = System.nanoTime();
-        new CountDownLatch(1).await(sample.toMillis(), TimeUnit.MILLISECONDS);
-        double flushedMs = flushedMs(flushes) - beforeMs;
+        for (int step = 0; step < STEPS; step++) {
+            meanwhile.run();
+            new CountDownLatch(1).await(sample.toNanos() / STEPS, TimeUnit.NANOSECONDS);
+        }
+        double flushedMs = flushedMs() - beforeMs;
         double elapsedMs = (double) (System.nanoTime() - startNs) / TimeUnit.MILLISECONDS.toNanos(1);
         return new MachineLoad(
                 orZero(attribute(flushes, "99thPercentile")),
@@ -54,9 +60,15 @@ public final class LoadReader {
                 waitRatio("cpu"));
     }
 
+    /** Whether tasks of the machine have often waited for a CPU in the last minute. */
+    public boolean lacksCpu() {
+        return waitRatio("cpu") >= Diagnosis.LONG_WAIT_RATIO;
+    }
+
     /** How long all flushes took together since the start. */
-    private double flushedMs(ObjectName flushes) {
-        return attribute(flushes, "Mean") * attribute(flushes, "Count");
+    public double flushedMs() {
+        ObjectName flushes = name(FLUSHES);
+        return orZero(attribute(flushes, "Mean") * attribute(flushes, "Count"));
     }
 
     /** Returns the number of a role's requests in about the last minute, or NaN without request metrics. */

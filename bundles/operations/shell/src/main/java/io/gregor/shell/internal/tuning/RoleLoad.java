@@ -1,6 +1,10 @@
 package io.gregor.shell.internal.tuning;
 
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
+import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.quota.QuotaView.ThrottledRow;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * The metrics of one role that {@link Diagnosis} evaluates. Immutable.
@@ -11,6 +15,8 @@ import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
  * @param networkIdleRatio the processors' idle ratio, from 0 to 1
  * @param processors the largest number of processors of any listener
  * @param machine the machine's load
+ * @param filters the role's filters
+ * @param throttled the clients that were throttled during the last second
  */
 public record RoleLoad(
         double requests,
@@ -18,4 +24,6 @@ public record RoleLoad(
         int handlerThreads,
         double networkIdleRatio,
         int processors,
-        MachineLoad machine) {}
+        MachineLoad machine,
+        List<FilterRow> filters,
+        Collection<ThrottledRow> throttled) {}

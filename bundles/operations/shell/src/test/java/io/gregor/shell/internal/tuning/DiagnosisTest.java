@@ -3,11 +3,18 @@ package io.gregor.shell.internal.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
+import io.gregor.internal.dispatch.FilterRow;
+import io.gregor.internal.quota.QuotaView.ThrottledRow;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.server.quota.ClientQuotaType;
 import org.junit.jupiter.api.Test;
 
 class DiagnosisTest {
+    private final List<FilterRow> filters = new ArrayList<>();
+    private final List<ThrottledRow> throttled = new ArrayList<>();
     private double requests = 60_000;
     private double handlerIdle = 0.9;
     private double networkIdle = 0.9;
@@ -166,6 +173,54 @@ class DiagnosisTest {
                 .startsWith("broker: num.io.threads");
     }
 
+    @Test
+    void namesAFilterAndAQuotaEvenIfTheyLeaveTooFewRequests() {
+        requests = 12;
+        throttled.add(new ThrottledRow(ClientQuotaType.PRODUCE, "alice", "bulk", 900));
+        assertThat(diagnosis().bottleneck()).isEqualTo(Bottleneck.QUOTA);
+
+        addFilterWithDelays(10);
+
+        assertThat(diagnosis().bottleneck()).isEqualTo(Bottleneck.FILTER);
+        assertThat(diagnosis().advice())
+                .contains("filter=Approval", "by 500 ms", "; also quota=producer_byte_rate throttles client.id=bulk");
+    }
+
+    @Test
+    void busyHandlersComeBeforeTheFilterThatOccupiesThem() {
+        handlerIdle = 0.02;
+        addFilterWithDelays(100);
+
+        assertThat(diagnosis().bottleneck()).isEqualTo(Bottleneck.HANDLERS);
+        assertThat(diagnosis().advice()).contains("; also filter=Approval");
+    }
+
+    @Test
+    void oneLongCallOfAFilterIsNoBottleneck() {
+        addFilterWithDelays(1);
+
+        assertThat(diagnosis().bottleneck()).isEqualTo(Bottleneck.NONE);
+    }
+
+    private void addFilterWithDelays(long count) {
+        FilterRow.Delays delays = new FilterRow.Delays(0, 0, count, count * 500_000_000);
+        filters.add(new FilterRow(
+                "Approval",
+                "b 1.0.0",
+                List.of(0),
+                0,
+                List.of(),
+                List.of(),
+                "open",
+                FilterRow.State.IN,
+                "",
+                0,
+                0,
+                0,
+                0,
+                delays));
+    }
+
     private Diagnosis diagnosis() {
         return Diagnosis.of(readings());
     }
@@ -179,6 +234,8 @@ class DiagnosisTest {
                 8,
                 networkIdle,
                 3,
-                new MachineLoad(38, flushingThreads, diskWait, processorWait));
+                new MachineLoad(38, flushingThreads, diskWait, processorWait),
+                filters,
+                throttled);
     }
 }

@@ -60,7 +60,7 @@ class LoadReaderTest {
                 pressure.resolve("io"),
                 "some avg10=7.92 avg60=41.50 avg300=6.94 total=423535440\nfull avg10=0 avg60=0 avg300=0 total=0\n");
 
-        MachineLoad machine = new LoadReader(pressure, Duration.ZERO).machine();
+        MachineLoad machine = new LoadReader(pressure, Duration.ZERO).machine(() -> {});
 
         assertThat(machine.diskWaitRatio()).isEqualTo(0.415);
         assertThat(machine.processorWaitRatio()).isNaN();
@@ -94,8 +94,9 @@ class LoadReaderTest {
         ObjectName flushes = new ObjectName("kafka.log:type=LogFlushStats,name=LogFlushRateAndTimeMs");
         beans.registerMBean(new Flushes(), flushes);
         try {
-            double threads =
-                    new LoadReader(pressure, Duration.ofMillis(1)).machine().flushingThreads();
+            double threads = new LoadReader(pressure, Duration.ofMillis(1))
+                    .machine(() -> {})
+                    .flushingThreads();
 
             assertThat(threads).isPositive();
         } finally {

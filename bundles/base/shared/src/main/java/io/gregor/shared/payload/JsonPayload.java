@@ -1,4 +1,4 @@
-package io.gregor.cluster.internal.call;
+package io.gregor.shared.payload;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Writes and reads the records that rollouts and updates send. The names of their components are the protocol: a node
+ * Writes and reads the records that nodes send to each other. The names of their components are the protocol: a node
  * ignores a field that it does not know, and reads a missing one as null. Immutable.
  */
 public final class JsonPayload {
@@ -43,7 +43,7 @@ public final class JsonPayload {
         try {
             T message = MAPPER.readValue(bytes, type);
             if (message == null) {
-                throw new IOException("the message of a rollout is null");
+                throw new IOException("the message is null");
             }
             return message;
         } catch (IOException fault) {

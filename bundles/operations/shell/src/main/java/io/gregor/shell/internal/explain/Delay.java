@@ -1,0 +1,60 @@
+package io.gregor.shell.internal.explain;
+
+import static io.gregor.shell.internal.explain.Phrases.NS_PER_S;
+import static io.gregor.shell.internal.explain.Phrases.count;
+import static io.gregor.shell.internal.explain.Phrases.time;
+
+import io.gregor.shell.internal.watch.Client;
+import io.gregor.shell.internal.watch.NodeReport;
+import io.gregor.shell.internal.watch.NodeReport.Api;
+import io.gregor.shell.internal.watch.NodeReport.StageTime;
+import io.gregor.shell.internal.watch.Stage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The time of one API's requests in one stage of one broker. Immutable. */
+record Delay(int broker, NodeReport report, Api api, StageTime spent) {
+    /** Of fewer requests, most can be slow by chance. */
+    private static final int FEWEST_REQUESTS = 3;
+
+    private static final double STALLED_SHARE_OF_WATCH = 0.1;
+    private static final double STALLED_SHARE_OF_TIME = 0.3;
+
+    /** The delays that a client notices, longest first. */
+    static List<Delay> noticed(Map<Integer, NodeReport> reports) {
+        List<Delay> all = new ArrayList<>();
+        reports.forEach((broker, report) -> report.apis()
+                .forEach(api -> api.stages().forEach(spent -> all.add(new Delay(broker, report, api, spent)))));
+        return all.stream()
+                .filter(delay -> delay.isUsual() || delay.isStall())
+                .sorted(Comparator.comparingLong(delay -> -delay.spent.slowNs()))
+                .toList();
+    }
+
+    /** Most requests are slow here. No throttle is chance. */
+    private boolean isUsual() {
+        return 2 * spent.slowRequests() >= api.timed()
+                && spent.slowRequests() >= (spent.stage() == Stage.THROTTLE ? 1 : FEWEST_REQUESTS);
+    }
+
+    /** A few requests are so slow here that they take much of the client's time. */
+    private boolean isStall() {
+        return spent.slowNs() >= Math.max(NS_PER_S, STALLED_SHARE_OF_WATCH * report.watchedNs())
+                && spent.slowNs() >= STALLED_SHARE_OF_TIME * api.activeNs();
+    }
+
+    /** The sender of the slowest request. */
+    Client worst() {
+        return Objects.requireNonNull(spent.worst());
+    }
+
+    /** Such as "delays 3 of 4 Produce requests on broker 1 by 500 ms on average". */
+    String effect() {
+        return "delays " + spent.slowRequests() + " of " + count(api.timed(), api.name() + " request") + " on broker "
+                + broker + " by " + time((double) spent.slowNs() / spent.slowRequests())
+                + (spent.slowRequests() > 1 ? " on average" : "");
+    }
+}

@@ -1,0 +1,48 @@
+package io.gregor.shell.internal.explain;
+
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.watch.Client;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Numbers and names as they stand in a sentence. Immutable. */
+final class Phrases {
+    static final double NS_PER_MS = 1e6;
+    static final double NS_PER_S = 1e9;
+
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:@/=,+-]+");
+
+    private Phrases() {}
+
+    static String time(double ns) {
+        return ns >= 10 * NS_PER_S ? Math.round(ns / NS_PER_S) + " s" : number(ns / NS_PER_MS) + " ms";
+    }
+
+    static String number(double value) {
+        return String.format(Locale.ROOT, value < 1 ? "%.2f" : value < 10 ? "%.1f" : "%.0f", value);
+    }
+
+    static String percent(double ratio) {
+        return Math.round(ratio * 100) + " %";
+    }
+
+    static String count(long number, String thing) {
+        return number + " " + thing + (number == 1 ? "" : "s");
+    }
+
+    static String who(Client client) {
+        return "client.id=" + client.id() + " at " + client.address();
+    }
+
+    /** A name in a suggested command. Clients choose names, so pasting one into a shell must not run it. */
+    static String word(String name) {
+        return PLAIN.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'";
+    }
+
+    /** The name of a topic or group, if the user may know it. */
+    static String resource(Caller user, ResourceType type, String name) {
+        return user.may(AclOperation.DESCRIBE, type, name) ? name : "[hidden]";
+    }
+}

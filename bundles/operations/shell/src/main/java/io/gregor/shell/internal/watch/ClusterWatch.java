@@ -1,0 +1,133 @@
+package io.gregor.shell.internal.watch;
+
+import io.gregor.internal.cluster.ClusterNode;
+import io.gregor.internal.cluster.PeerException;
+import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.node.Role;
+import io.gregor.shared.payload.JsonPayload;
+import io.gregor.shell.internal.output.DurationText;
+import io.gregor.shell.internal.watch.WatchCall.Kind;
+import io.gregor.shell.internal.watch.WatchCall.Member;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Time;
+
+/**
+ * Watches a client on all brokers. It asks each for its report every few seconds, so that no call lasts long, a broker
+ * that dies leaves what it has seen, and all learn of a group's new members. Owned by the thread that runs the command.
+ */
+public final class ClusterWatch {
+    private static final long ROUND_MS = 2_000;
+    private static final long BEFORE_PROGRESS_MS = 250;
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(8);
+
+    private final String id = Uuid.randomUuid().toString();
+    private final Supplier<Peers> peers;
+    private final Time time;
+    private final String name;
+    private final Set<Kind> kinds;
+    private final Set<Member> members;
+    private final Map<Integer, CompletableFuture<byte[]>> calls = new HashMap<>();
+    private final SortedMap<Integer, NodeReport> reports = new TreeMap<>();
+    private final SortedMap<Integer, String> missing = new TreeMap<>();
+
+    /**
+     * What the brokers have seen. Immutable.
+     *
+     * @param missing why a broker's report is absent or incomplete
+     */
+    public record Result(
+            String name,
+            Duration duration,
+            SortedMap<Integer, NodeReport> reports,
+            SortedMap<Integer, String> missing) {}
+
+    public ClusterWatch(Supplier<Peers> peers, Time time, String name, Set<Kind> kinds, Set<Member> members) {
+        this.peers = peers;
+        this.time = time;
+        this.name = name;
+        this.kinds = kinds;
+        this.members = new HashSet<>(members);
+    }
+
+    /** @param progress shows a line, and returns whether the user still waits */
+    public Result run(Duration wanted, Predicate<String> progress) {
+        long beganMs = time.hiResClockMs();
+        long elapsedMs = 0;
+        while (elapsedMs < wanted.toMillis() && !Thread.currentThread().isInterrupted()) {
+            long roundMs = Math.min(ROUND_MS, wanted.toMillis() - elapsedMs);
+            ask(false);
+            time.sleep(Math.min(BEFORE_PROGRESS_MS, roundMs));
+            collect(CompletableFuture::isDone);
+            if (!progress.test("watching: " + elapsedMs / 1_000 + "s of " + DurationText.text(wanted.toMillis())
+                    + ", requests="
+                    + reports.values().stream().mapToLong(NodeReport::requests).sum())) {
+                break;
+            }
+            time.sleep(Math.max(0, roundMs - BEFORE_PROGRESS_MS));
+            collect(CompletableFuture::isDone);
+            elapsedMs = time.hiResClockMs() - beganMs;
+        }
+        Duration duration = Duration.ofMillis(Math.min(elapsedMs, wanted.toMillis()));
+        calls.clear();
+        ask(true);
+        collect(call -> true);
+        reports.forEach((node, report) -> {
+            if (2 * report.watchedNs() < duration.toNanos()) {
+                missing.putIfAbsent(
+                        node,
+                        "it has watched for only "
+                                + DurationText.text(TimeUnit.NANOSECONDS.toMillis(report.watchedNs())));
+            }
+        });
+        return new Result(name, duration, reports, missing);
+    }
+
+    /** A fenced broker serves no clients. One that is fenced meanwhile is asked on. */
+    private void ask(boolean ends) {
+        byte[] payload = JsonPayload.write(new WatchCall(id, name, kinds, members, ends));
+        Peers current = peers.get();
+        for (ClusterNode node : current.nodes()) {
+            boolean wasAsked = reports.containsKey(node.id()) || missing.containsKey(node.id());
+            if (node.roles().contains(Role.BROKER) && (!node.isFenced() || wasAsked)) {
+                calls.computeIfAbsent(
+                        node.id(), target -> current.call(target, WatchCall.OPERATION, payload, CALL_LIMIT));
+                missing.putIfAbsent(node.id(), "it has not answered");
+            }
+        }
+    }
+
+    private void collect(Predicate<CompletableFuture<byte[]>> isWanted) {
+        Map.copyOf(calls).forEach((node, call) -> {
+            if (isWanted.test(call)) {
+                calls.remove(node);
+                try {
+                    NodeReport report = JsonPayload.read(call.join(), NodeReport.class);
+                    reports.put(node, report);
+                    missing.remove(node);
+                    report.members().stream()
+                            .takeWhile(any -> members.size() < Selection.MOST_MEMBERS)
+                            .forEach(members::add);
+                } catch (CompletionException | UncheckedIOException failed) {
+                    missing.put(
+                            node,
+                            failed.getCause() instanceof PeerException known
+                                    ? known.reason()
+                                    : "its report cannot be read");
+                }
+            }
+        });
+    }
+}
