@@ -9,16 +9,26 @@ import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.JournalText;
 import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.acl.AclChange;
+import io.gregor.shell.internal.acl.AclChanges;
+import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.cluster.ClusterJournalText;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.shell.internal.quota.QuotaChange;
+import io.gregor.shell.internal.quota.QuotaChanges;
 import io.gregor.shell.internal.topic.TopicChange;
+import io.gregor.shell.internal.topic.TopicDeletions;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,13 +43,21 @@ public final class ChangeCommands implements CommandSet {
 
     private final ChangeSubmitter changes;
     private final TopicChanges topics;
+    private final AclChanges acls;
+    private final QuotaChanges quotas;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClusterView cluster;
 
     /** Called by Declarative Services. */
     @Activate
-    public ChangeCommands(@Reference ChangeSubmitter changes, @Reference TopicChanges topics) {
+    public ChangeCommands(
+            @Reference ChangeSubmitter changes,
+            @Reference TopicChanges topics,
+            @Reference AclChanges acls,
+            @Reference QuotaChanges quotas) {
+        this.acls = acls;
+        this.quotas = quotas;
         this.topics = topics;
         this.changes = changes;
     }
@@ -56,11 +74,11 @@ public final class ChangeCommands implements CommandSet {
     @Descriptor("lists the changes of settings and plugins on all nodes, newest first")
     @Arguments({Table.FILTERS, "[--local]: only the journal of this node"})
     @JsonNames("change id node alsoOn timeMs who source scope keys result ofSettings changes")
-    public Table list(ParsedArguments words) {
+    public Table list(CommandSession session, ParsedArguments words) {
         ClusterView view = cluster;
         return view == null || view.isAlone() || words.has("--local")
-                ? new JournalText(changes.journal()).list(words.from(0))
-                : new ClusterJournalText(view.journals().join()).list(words.from(0));
+                ? visibleJournal(session).list(words.from(0))
+                : new ClusterJournalText(view.journals().join(), isVisible(session)).list(words.from(0));
     }
 
     @Command(name = "change:show", example = "change:show 7", details = "A `-` means that no value was stored.")
@@ -71,10 +89,10 @@ public final class ChangeCommands implements CommandSet {
         Matcher ofNode = OF_NODE.matcher(words.word(0));
         if (ofNode.matches()) {
             return new ClusterJournalText(
-                            NodeCommands.present(cluster).journals().join())
+                            NodeCommands.present(cluster).journals().join(), isVisible(session))
                     .details(Long.parseLong(ofNode.group(1)), Integer.parseInt(ofNode.group(2)));
         }
-        return new JournalText(changes.journal()).details(words.positive(0));
+        return visibleJournal(session).details(words.positive(0));
     }
 
     @Command(
@@ -83,11 +101,12 @@ public final class ChangeCommands implements CommandSet {
             details = "Run it on the node that made the change. See docs/reference/shell.md#undoing-a-change.")
     @Descriptor("undoes a change: restores the previous stored values of its keys")
     @Arguments({
-        "[CHANGE]: its number in change:list; default: the last change of settings that is in effect, unless a"
+        "[CHANGE]: its number in change:list; default: the last change of settings, ACLs or quotas that is in effect, unless a"
                 + " plugin made it by itself",
+        "[--force]: for a change of ACLs, as in acl:add",
         "[--dry-run]: validates the change without applying it"
     })
-    @JsonNames("change dryRun changes{key before after} message")
+    @JsonNames(Subjects.JSON)
     public Details undo(CommandSession session, ParsedArguments words) {
         Matcher ofNode = OF_NODE.matcher(words.find(0).orElse(""));
         if (ofNode.matches()) {
@@ -100,13 +119,46 @@ public final class ChangeCommands implements CommandSet {
         return changes.journal().stream()
                 .filter(entry -> entry.number() == number)
                 .findFirst()
-                .filter(TopicChange::isIn)
-                .map(entry -> topics.undo(Caller.of(session), entry, isDryRun))
-                .orElseGet(() -> changes.undo(session, number, isDryRun));
+                .filter(ChangeCommands::isOfCluster)
+                .map(entry -> undoInCluster(Caller.of(session), entry, words))
+                .orElseGet(() -> changes.undo(session, number, isDryRun).with("warnings", List.of()));
+    }
+
+    /** A deletion counts, so that whoever tries to take one back does not undo the change before it. */
+    private static boolean isOfCluster(JournalEntry entry) {
+        return TopicChange.isIn(entry)
+                || TopicDeletions.isIn(entry)
+                || AclChange.isIn(entry)
+                || QuotaChange.isIn(entry);
+    }
+
+    private Details undoInCluster(Caller caller, JournalEntry entry, ParsedArguments words) {
+        if (TopicDeletions.isIn(entry)) {
+            throw new IllegalArgumentException(
+                    "change " + entry.number()
+                            + " cannot be undone: it has deleted a topic; to undo another change, give its number in change:list");
+        }
+        if (AclChange.isIn(entry)) {
+            return acls.undo(caller, entry, words);
+        }
+        return QuotaChange.isIn(entry)
+                ? quotas.undo(caller, entry, words.has("--dry-run"))
+                : topics.undo(caller, entry, words.has("--dry-run")).with("warnings", List.of());
+    }
+
+    private JournalText visibleJournal(CommandSession session) {
+        return new JournalText(
+                changes.journal().stream().filter(isVisible(session)).toList());
+    }
+
+    /** ACLs need another right than the journal does. */
+    private static Predicate<JournalEntry> isVisible(CommandSession session) {
+        boolean seesAcls = Caller.of(session).may(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+        return entry -> seesAcls || !AclChange.isIn(entry);
     }
 
     private long lastOfOperator() {
-        List<JournalEntry> open = new JournalText(changes.journal()).undoable(TopicChange::isIn);
+        List<JournalEntry> open = new JournalText(changes.journal()).undoable(ChangeCommands::isOfCluster);
         // Only the node that took a change knows who made it, and why. The controller gets it as an admin request,
         // and the others from the metadata log.
         ClusterView view = cluster;

@@ -4,6 +4,7 @@ import io.gregor.internal.metadata.BrokerClients;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.shell.internal.topic.BrokerCalls;
+import io.gregor.shell.internal.topic.Brokers;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.utils.Time;
@@ -15,8 +16,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Connects a command to the brokers of the cluster for the time that it runs. Shared: any thread. */
-@Component(service = ClusterAccess.class)
-public final class ClusterAccess {
+@Component(service = {ClusterAccess.class, Brokers.class})
+public final class ClusterAccess implements Brokers {
     private static final long POLL_MS = 10;
     private static final int POLLS = 500;
 
@@ -26,7 +27,8 @@ public final class ClusterAccess {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, target = "(role=broker)")
     volatile @Nullable ServedMetadata metadata;
 
-    <T> T with(Function<BrokerCalls, T> work) {
+    @Override
+    public <T> T with(Function<BrokerCalls, T> work) {
         return EngineThread.call(() -> {
             try (BrokerCalls calls = connect()) {
                 return work.apply(calls);
@@ -44,7 +46,8 @@ public final class ClusterAccess {
         return new BrokerCalls(brokers.openQuiet("shell"), brokers.listener().value(), image, Time.SYSTEM);
     }
 
-    MetadataImage image() {
+    @Override
+    public MetadataImage image() {
         ServedMetadata served = metadata;
         if (served == null) {
             throw noBroker();
@@ -52,8 +55,8 @@ public final class ClusterAccess {
         return served.image();
     }
 
-    /** Gives the node some seconds to see a change, so that the next command does. */
-    void await(Predicate<MetadataImage> isSeen) {
+    @Override
+    public void await(Predicate<MetadataImage> isSeen) {
         for (int i = 0; i < POLLS && !isSeen.test(image()); i++) {
             Time.SYSTEM.sleep(POLL_MS);
         }

@@ -4,23 +4,31 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.quota.QuotaView;
 import io.gregor.internal.quota.QuotaView.ThrottledRow;
 import io.gregor.shared.shell.JsonNames;
+import io.gregor.shell.internal.Arguments;
 import io.gregor.shell.internal.ByRole;
+import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandSet;
+import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.QuotaPrecedence;
+import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.DurationText;
 import io.gregor.shell.internal.output.Table;
+import io.gregor.shell.internal.quota.QuotaChanges;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.image.ClientQuotasImage;
 import org.apache.kafka.server.config.QuotaConfig;
 import org.apache.kafka.server.quota.ClientQuotaType;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -29,11 +37,27 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Commands about quotas. Shared: any thread. */
 @Component
 public final class QuotaCommands implements CommandSet {
+    private static final String USER = "[--user NAME]: a user, such as alice";
+    private static final String CLIENT = "[--client ID]: a client id; with a user, only that user's clients";
+    private static final String IP = "[--ip ADDRESS]: an IP address, for connection_creation_rate";
+    private static final String USER_DEFAULTS = "[--user-defaults]: each user without a quota of its own";
+    private static final String CLIENT_DEFAULTS = "[--client-defaults]: each client id without a quota of its own";
+    private static final String IP_DEFAULTS = "[--ip-defaults]: each address without a quota of its own";
+    private static final String DRY_RUN = "[--dry-run]: validates the change without applying it";
+
+    private final QuotaChanges changes;
+
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, ServedMetadata>> metadata = List.of();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<QuotaView> views = List.of();
+
+    /** Called by Declarative Services. */
+    @Activate
+    public QuotaCommands(@Reference QuotaChanges changes) {
+        this.changes = changes;
+    }
 
     @Command(
             name = "quota:list",
@@ -63,6 +87,44 @@ public final class QuotaCommands implements CommandSet {
                                         .filter(one -> isMeasuredBy(precedence, entry.getKey(), key, one))
                                         .toList()))));
         return table.matching(filters);
+    }
+
+    @Command(
+            name = "quota:set",
+            example = "quota:set --client app producer_byte_rate=1048576",
+            details = "`change:undo` restores the previous values. See docs/operate/quotas.md.")
+    @Descriptor("sets quotas of a user, a client id or an address; each broker applies them by itself")
+    @Arguments({
+        "KEY=VALUE...: producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate or"
+                + " connection_creation_rate",
+        USER,
+        CLIENT,
+        IP,
+        USER_DEFAULTS,
+        CLIENT_DEFAULTS,
+        IP_DEFAULTS,
+        DRY_RUN
+    })
+    @JsonNames(Subjects.JSON)
+    public Details set(CommandSession session, ParsedArguments words) {
+        return changes.set(Caller.of(session), words);
+    }
+
+    @Command(name = "quota:unset", example = "quota:unset --client app producer_byte_rate")
+    @Descriptor("removes quotas of a user, a client id or an address")
+    @Arguments({
+        "[KEY...]: quotas that are set for it; default: all",
+        USER,
+        CLIENT,
+        IP,
+        USER_DEFAULTS,
+        CLIENT_DEFAULTS,
+        IP_DEFAULTS,
+        DRY_RUN
+    })
+    @JsonNames(Subjects.JSON)
+    public Details unset(CommandSession session, ParsedArguments words) {
+        return changes.unset(Caller.of(session), words);
     }
 
     private static boolean isMeasuredBy(

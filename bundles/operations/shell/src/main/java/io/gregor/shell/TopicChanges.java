@@ -10,6 +10,7 @@ import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.ChangeProgress;
 import io.gregor.shell.internal.LateServices;
 import io.gregor.shell.internal.Preview;
+import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -37,8 +37,6 @@ import org.osgi.service.component.annotations.Reference;
 /** Changes the settings of topics, records that in the journal, and takes it back. Shared: any thread. */
 @Component(service = {TopicChanges.class, SettingChanges.class})
 public final class TopicChanges implements SettingChanges {
-    private static final long NONE = -1;
-    private static final long JOURNAL_LIMIT_S = 30;
     private static final int SHOWN_CHARS = 60;
     private static final int ATTEMPTS = 30;
     private static final long BACKOFF_MS = 20;
@@ -64,7 +62,7 @@ public final class TopicChanges implements SettingChanges {
     @Override
     public String changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun) {
         TopicChange change = new TopicChange(topic, values);
-        return make(caller, topic, image -> requireOnAllBrokers(based(change, image)), isDryRun, NONE)
+        return make(caller, topic, image -> requireOnAllBrokers(based(change, image)), isDryRun, Subjects.NONE)
                 .message();
     }
 
@@ -80,7 +78,7 @@ public final class TopicChanges implements SettingChanges {
             stored.keySet().retainAll(keys);
             return requireOnAllBrokers(new TopicChange(topic, change.apply(stored)).expecting(image));
         };
-        return make(caller, topic, plan, isDryRun, NONE).message();
+        return make(caller, topic, plan, isDryRun, Subjects.NONE).message();
     }
 
     /** The journal takes the previous values from the image. Kafka's keys alone must work with its controller too. */
@@ -99,7 +97,7 @@ public final class TopicChanges implements SettingChanges {
     }
 
     Details apply(Caller caller, TopicChange change, boolean isDryRun) {
-        return make(caller, change.topic(), image -> based(change, image), isDryRun, NONE)
+        return make(caller, change.topic(), image -> based(change, image), isDryRun, Subjects.NONE)
                 .details(isDryRun);
     }
 
@@ -169,18 +167,9 @@ public final class TopicChanges implements SettingChanges {
             Map<String, String> stored = TopicChange.stored(now, change.topic());
             return keys.stream().anyMatch(key -> !Objects.equals(stored.get(key), previous.get(key)));
         });
-        long number = journal.addUndoable(
-                        caller.user(),
-                        caller.source(),
-                        change.subjects(image, keys, before),
-                        change.subjects(image, keys, after),
-                        undoes)
-                .completeOnTimeout(NONE, JOURNAL_LIMIT_S, TimeUnit.SECONDS)
-                .join();
-        return new Made(
-                table,
-                number,
-                subject + " changed" + (number == NONE ? "" : "; change:undo " + number + " takes it back"));
+        long number = new Subjects(change.subjects(image, keys, before), change.subjects(image, keys, after))
+                .writeTo(journal, caller, undoes);
+        return new Made(table, number, subject + " changed" + Subjects.wayBack(number));
     }
 
     private static Function<String, @Nullable String> shown(

@@ -11,6 +11,7 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
+import io.gregor.shell.internal.topic.TopicDeletions;
 import io.gregor.shell.internal.topic.Topics;
 import java.util.List;
 import java.util.TreeMap;
@@ -27,12 +28,17 @@ import org.osgi.service.component.annotations.Reference;
 public final class TopicCommands implements CommandSet {
     private final ClusterAccess cluster;
     private final TopicChanges changes;
+    private final TopicDeletions deletions;
     private final int nodeId;
 
     /** Called by Declarative Services. */
     @Activate
     public TopicCommands(
-            @Reference ClusterAccess cluster, @Reference TopicChanges changes, @Reference NodeConfig node) {
+            @Reference ClusterAccess cluster,
+            @Reference TopicChanges changes,
+            @Reference TopicDeletions deletions,
+            @Reference NodeConfig node) {
+        this.deletions = deletions;
         this.changes = changes;
         this.cluster = cluster;
         this.nodeId = node.nodeId();
@@ -73,6 +79,22 @@ public final class TopicCommands implements CommandSet {
         Details created = cluster.with(calls -> new Topics(calls).create(nodeId, wanted, words.has("--dry-run")));
         cluster.await(image -> words.has("--dry-run") || image.topics().getTopic(wanted.name()) != null);
         return created;
+    }
+
+    @Command(
+            name = "topic:delete",
+            example = "topic:delete orders --dry-run",
+            details = "This cannot be undone. See docs/reference/shell.md#deleting-a-topic.")
+    @Descriptor("deletes a topic with its records, unless it is internal, in use or under a guard rail")
+    @Arguments({
+        "TOPIC: a topic that exists",
+        "[--yes]: confirms that its records are lost; an empty topic needs no confirmation",
+        "[--force]: as --yes, and even if the topic is in use",
+        "[--dry-run]: shows what would be lost and who uses the topic"
+    })
+    @JsonNames("topic partitions records sizeBytes groups warnings change dryRun message")
+    public Details delete(CommandSession session, ParsedArguments words) {
+        return deletions.delete(Caller.of(session), words);
     }
 
     @Command(name = "topic:partitions", example = "topic:partitions orders")

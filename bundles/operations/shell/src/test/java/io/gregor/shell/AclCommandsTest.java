@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.shell.internal.acl.AclChanges;
+import io.gregor.shell.internal.topic.Brokers;
 import io.gregor.testing.Fake;
+import io.gregor.testing.FakeNodeConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +30,8 @@ class AclCommandsTest {
     private static final CommandSession SESSION = Fake.of(CommandSession.class, (proxy, method, arguments) -> null);
 
     private final StandardAuthorizer authorizer = new StandardAuthorizer();
-    private final AclCommands commands = new AclCommands();
+    private final AclCommands commands = new AclCommands(
+            new AclChanges(Fake.of(Brokers.class, (proxy, method, arguments) -> null), FakeNodeConfig.of(Map.of())));
 
     @BeforeEach
     void load() {

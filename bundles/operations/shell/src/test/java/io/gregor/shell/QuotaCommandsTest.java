@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.quota.QuotaView.ThrottledRow;
+import io.gregor.shell.internal.quota.QuotaChanges;
+import io.gregor.shell.internal.topic.Brokers;
 import io.gregor.testing.Fake;
+import io.gregor.testing.FakeNodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class QuotaCommandsTest {
-    private final QuotaCommands commands = new QuotaCommands();
+    private final QuotaCommands commands = new QuotaCommands(
+            new QuotaChanges(Fake.of(Brokers.class, (proxy, method, arguments) -> null), FakeNodeConfig.of(Map.of())));
     private final MetadataDelta delta =
             new MetadataDelta.Builder().setImage(MetadataImage.EMPTY).build();
 

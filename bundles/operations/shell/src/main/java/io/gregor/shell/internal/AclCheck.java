@@ -5,8 +5,11 @@ import io.gregor.shell.internal.output.Details;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -48,13 +51,7 @@ public record AclCheck(
      * @throws IllegalArgumentException if an argument is invalid
      */
     public static AclCheck of(String principal, String operation, String resource, String host) {
-        String[] parts = resource.split(":", 2);
-        ResourceType type = ResourceType.fromString(parts[0]);
-        boolean isCluster = type == ResourceType.CLUSTER;
-        if (type == ResourceType.UNKNOWN || type == ResourceType.ANY || (parts.length < 2 && !isCluster)) {
-            throw new IllegalArgumentException(
-                    "resource=" + resource + " must look like topic:orders, group:g or cluster");
-        }
+        Resource named = resource(resource);
         AclOperation asked = AclOperation.fromString(operation);
         if (asked == AclOperation.UNKNOWN || asked == AclOperation.ANY || asked == AclOperation.ALL) {
             throw new IllegalArgumentException(
@@ -64,12 +61,40 @@ public record AclCheck(
             return new AclCheck(
                     SecurityUtils.parseKafkaPrincipal(principal),
                     asked,
-                    type,
-                    isCluster ? Resource.CLUSTER_NAME : parts[1],
+                    named.resourceType(),
+                    named.name(),
                     InetAddress.getByName(host));
         } catch (UnknownHostException unknown) {
             throw new IllegalArgumentException("host=" + host + " must be an address", unknown);
         }
+    }
+
+    /** Parses a word such as {@code topic:orders}. */
+    public static Resource resource(String resource) {
+        String[] parts = resource.split(":", 2);
+        ResourceType type = ResourceType.fromString(parts[0]);
+        boolean isCluster = type == ResourceType.CLUSTER;
+        if (type == ResourceType.UNKNOWN || type == ResourceType.ANY || (parts.length < 2 && !isCluster)) {
+            throw new IllegalArgumentException(
+                    "resource=" + resource + " must look like topic:orders, group:g or cluster");
+        }
+        return new Resource(type, isCluster ? Resource.CLUSTER_NAME : parts[1]);
+    }
+
+    /** The ACL that decides in Kafka's authorizer, where a denial wins. */
+    public Optional<AclBinding> deciding(Collection<AclBinding> acls) {
+        return acls.stream()
+                .filter(candidates()::matches)
+                .filter(acl -> isMeant(acl.entry()))
+                .min(Comparator.comparing(acl -> acl.entry().permissionType() != AclPermissionType.DENY));
+    }
+
+    /** An ACL in words. */
+    public static String text(AclBinding acl) {
+        return acl.entry().permissionType() + " " + acl.entry().principal() + " from "
+                + acl.entry().host() + " " + acl.entry().operation() + " on "
+                + acl.pattern().resourceType() + " " + acl.pattern().patternType() + " "
+                + acl.pattern().name();
     }
 
     /** Returns a filter for the ACLs that match the resource. */
@@ -86,10 +111,7 @@ public record AclCheck(
         AclPermissionType permission = isAllowed ? AclPermissionType.ALLOW : AclPermissionType.DENY;
         for (AclBinding acl : candidates) {
             if (acl.entry().permissionType() == permission && isMeant(acl.entry())) {
-                lines.add("  by " + permission + " " + acl.entry().principal() + " from "
-                        + acl.entry().host() + " " + acl.entry().operation() + " on "
-                        + acl.pattern().resourceType() + " " + acl.pattern().patternType() + " "
-                        + acl.pattern().name());
+                lines.add("  by " + text(acl));
             }
         }
         if (lines.isEmpty()) {

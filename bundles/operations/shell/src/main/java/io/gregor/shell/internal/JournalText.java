@@ -114,9 +114,9 @@ public record JournalText(List<JournalEntry> entries) {
     }
 
     /** The entries that an undo without a number may mean, newest first. */
-    public List<JournalEntry> undoable(Predicate<JournalEntry> isOfTopic) {
+    public List<JournalEntry> undoable(Predicate<JournalEntry> isOfCluster) {
         return entries.stream()
-                .filter(entry -> isOpenChangeOfOperator(entry) && (entry.isOfSettings() || isOfTopic.test(entry)))
+                .filter(entry -> isOpenChangeOfOperator(entry) && (entry.isOfSettings() || isOfCluster.test(entry)))
                 .toList();
     }
 
@@ -125,8 +125,13 @@ public record JournalText(List<JournalEntry> entries) {
         String result = entry.result();
         return entry.isApplied()
                 && !result.contains("takes back")
-                && !result.contains("taken back by")
+                && !isUndone(entry)
                 && !entry.source().equals(JournalEntry.FROM_PLUGIN);
+    }
+
+    /** Whether a later entry has taken this one back. */
+    public static boolean isUndone(JournalEntry entry) {
+        return entry.result().contains("taken back by");
     }
 
     private static Table changes(JournalEntry entry, Map<String, String> before, Map<String, String> after) {

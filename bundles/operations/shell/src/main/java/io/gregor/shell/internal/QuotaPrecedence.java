@@ -1,9 +1,13 @@
 package io.gregor.shell.internal;
 
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -12,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the quota entity that applies to a client, with Kafka's precedence, and formats entities. Immutable. */
 public final class QuotaPrecedence {
+    /** Stands for the name of a default entity. */
+    public static final String DEFAULT = "<default>";
+
     private static final String USER = ClientQuotaEntity.USER;
     private static final String CLIENT_ID = ClientQuotaEntity.CLIENT_ID;
-    private static final String DEFAULT = "<default>";
 
     private final ClientQuotasImage quotas;
 
@@ -25,17 +31,49 @@ public final class QuotaPrecedence {
 
     /** Returns the entity whose quota applies to the client, or empty if no matching entity has the key. */
     public Optional<ClientQuotaEntity> entity(String key, String user, String clientId) {
-        return Stream.of(
-                        entity(USER, user, CLIENT_ID, clientId),
-                        entity(USER, user, CLIENT_ID, null),
-                        entity(USER, user),
-                        entity(USER, null, CLIENT_ID, clientId),
-                        entity(USER, null, CLIENT_ID, null),
-                        entity(USER, null),
-                        entity(CLIENT_ID, clientId),
-                        entity(CLIENT_ID, null))
+        return inOrder(user, clientId).stream()
                 .filter(entity -> has(entity, key))
                 .findFirst();
+    }
+
+    /** The entities whose value of the key applies instead of this entity's, to some or all of its clients. */
+    public List<ClientQuotaEntity> overriding(ClientQuotaEntity entity, String key) {
+        return quotas.entities().keySet().stream()
+                .filter(other -> has(other, key) && precedes(other, entity))
+                .sorted(Comparator.comparing(QuotaPrecedence::name))
+                .toList();
+    }
+
+    /** Asks about a client that has the names of both. */
+    private static boolean precedes(ClientQuotaEntity one, ClientQuotaEntity other) {
+        UnaryOperator<String> name = type -> Objects.toString(
+                other.entries().get(type), Objects.toString(one.entries().get(type), ""));
+        List<ClientQuotaEntity> order = other.entries().containsKey(ClientQuotaEntity.IP)
+                ? List.of(
+                        entity(ClientQuotaEntity.IP, name.apply(ClientQuotaEntity.IP)),
+                        entity(ClientQuotaEntity.IP, null))
+                : inOrder(name.apply(USER), name.apply(CLIENT_ID));
+        return order.contains(one) && order.indexOf(one) < order.indexOf(other);
+    }
+
+    /** The entities whose value of the key may apply to this entity's clients once it has none. */
+    public List<ClientQuotaEntity> overriddenBy(ClientQuotaEntity entity, String key) {
+        return quotas.entities().keySet().stream()
+                .filter(other -> has(other, key) && precedes(entity, other))
+                .sorted(Comparator.comparing(QuotaPrecedence::name))
+                .toList();
+    }
+
+    private static List<ClientQuotaEntity> inOrder(String user, String clientId) {
+        return List.of(
+                entity(USER, user, CLIENT_ID, clientId),
+                entity(USER, user, CLIENT_ID, null),
+                entity(USER, user),
+                entity(USER, null, CLIENT_ID, clientId),
+                entity(USER, null, CLIENT_ID, null),
+                entity(USER, null),
+                entity(CLIENT_ID, clientId),
+                entity(CLIENT_ID, null));
     }
 
     private boolean has(ClientQuotaEntity entity, String key) {

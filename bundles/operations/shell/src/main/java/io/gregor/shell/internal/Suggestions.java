@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.security.authorizer.AclEntry;
+import org.apache.kafka.server.config.QuotaConfig;
 
 /**
  * Finds the words that can follow on a command line. Options come from a command's help. Names come from the tables of the
@@ -105,6 +108,12 @@ public final class Suggestions {
         if (previous.equals("--sort")) {
             return columns(page).map(column -> begun.startsWith("-") ? "-" + column : column);
         }
+        if (page.scope().equals("quota") && previous.equals("--user")) {
+            return principals().map(principal -> principal.split(":", 2)[1]);
+        }
+        if (page.scope().equals("quota") && previous.equals("--client")) {
+            return cells(new Source("CLIENT-ID", "connection:list"));
+        }
         if (takesValue.test(previous)) {
             return VALUES.getOrDefault(previous, pages.suggest(page.name(), previous)).stream();
         }
@@ -144,10 +153,40 @@ public final class Suggestions {
         if (page.scope().equals("listener") && form.equals("KEY=VALUE")) {
             return ListenerKeys.usual().map(key -> key + "=");
         }
+        if (page.scope().equals("acl")) {
+            return ofAcl(page, form, begun);
+        }
+        if (page.scope().equals("quota")) {
+            return Stream.of(QuotaConfig.userAndClientQuotaConfigs(), QuotaConfig.ipConfigs())
+                    .flatMap(keys -> keys.names().stream())
+                    .map(key -> form.contains("=") ? key + "=" : key);
+        }
         if (source == null || (page.function().equals("add") && !form.equals("TOPIC"))) {
             return VALUES.getOrDefault(form, List.of()).stream();
         }
         return cells(source).map(name -> form.contains("=") ? name + "=" : name);
+    }
+
+    private Stream<String> ofAcl(CommandPage page, String form, String begun) {
+        if (form.equals("PRINCIPAL")) {
+            return Stream.concat(cells(new Source(form, "acl:list")), principals());
+        }
+        if (form.equals("OPERATION")) {
+            return Stream.concat(
+                    AclEntry.ACL_OPERATIONS.stream()
+                            .filter(one -> one != AclOperation.ALL)
+                            .map(AclOperation::name),
+                    page.function().equals("test") ? Stream.empty() : Stream.of("ALL", "producer", "consumer"));
+        }
+        String type = begun.substring(0, begun.indexOf(':') + 1);
+        Source names = Map.of("topic:", TOPICS, "group:", GROUPS).get(type);
+        return names == null
+                ? Stream.of("topic:", "group:", "transactional_id:", "delegation_token:", "user:", "cluster")
+                : cells(names).map(name -> type + name);
+    }
+
+    private Stream<String> principals() {
+        return cells(new Source("PRINCIPAL", "connection:list")).filter(name -> name.contains(":"));
     }
 
     private Stream<String> filters(CommandPage page, String begun) {

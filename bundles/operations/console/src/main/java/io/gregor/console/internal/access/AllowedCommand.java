@@ -20,6 +20,11 @@ import java.util.stream.Stream;
  */
 public record AllowedCommand(String name, Need need, boolean isChange, List<String> options, String summary) {
     private static final String DRY_RUN = "--dry-run";
+    private static final String FORCE = "--force";
+    private static final String[] OF_ACLS = {DRY_RUN, FORCE, "--prefixed", "--deny", "--host"};
+    private static final String[] OF_QUOTAS = {
+        DRY_RUN, "--user", "--client", "--ip", "--user-defaults", "--client-defaults", "--ip-defaults"
+    };
 
     /** The table. */
     public static final List<AllowedCommand> ALL = List.of(
@@ -80,9 +85,14 @@ public record AllowedCommand(String name, Need need, boolean isChange, List<Stri
             change("listener:remove", ALTER_CONFIGS, "Drain and remove a listener", DRY_RUN),
             change("processors:set", ALTER_CONFIGS, "Set the number of network threads", DRY_RUN),
             change("handlers:threads", ALTER_CONFIGS, "Set the number of handler threads", DRY_RUN),
-            change("change:undo", ALTER_CONFIGS, "Undo a change", DRY_RUN),
+            change("change:undo", ALTER_CONFIGS, "Undo a change", DRY_RUN, FORCE),
             change("topic:set", Need.NAMED, "Set values of a topic", DRY_RUN),
             change("topic:unset", Need.NAMED, "Delete values of a topic", DRY_RUN),
+            change("topic:delete", Need.NAMED, "Delete a topic", DRY_RUN, "--yes", FORCE),
+            change("acl:add", ALTER, "Add ACLs", OF_ACLS),
+            change("acl:remove", ALTER, "Remove ACLs", OF_ACLS),
+            change("quota:set", ALTER_CONFIGS, "Set quotas", OF_QUOTAS),
+            change("quota:unset", ALTER_CONFIGS, "Remove quotas", OF_QUOTAS),
             change("group:reset", Need.NAMED, "Reset the offsets of a group", DRY_RUN, "--topic", "--partition"),
             change("certificate:reload", ALTER_CONFIGS, "Reread the stores of a listener"),
             change("connection:kill", ALTER, "Close a connection", DRY_RUN),

@@ -18,13 +18,17 @@ import java.util.stream.Stream;
 record PublicWords(int leading, List<String> options) {
     private static final int MOST = 16;
 
-    /** These commands take no settings. */
+    /** These commands take no settings that could be secret. */
     private static final Set<String> WITHOUT_VALUES = Set.of(
             "listener:remove",
             "processors:set",
             "handlers:threads",
             "change:undo",
             "group:reset",
+            "acl:add",
+            "acl:remove",
+            "quota:set",
+            "quota:unset",
             "certificate:reload",
             "connection:kill",
             "filter:reset",

@@ -9,19 +9,28 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Formats the journals of all nodes. Change 7 of node 2 is called {@code 7@2} on other nodes, so that nobody undoes
  * the local change with that number by mistake. Immutable.
  */
-public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
+public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals, Predicate<JournalEntry> isVisible) {
+    /** For a user who sees every change. */
+    public ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
+        this(journals, entry -> true);
+    }
+
     /** Lists the changes that match the filters, and then the nodes whose changes are missing. */
     public Table list(List<String> filters) {
         Table table = JournalText.table("CHANGE", "NODE", "ALSO-ON");
         for (ClusterChange change : ClusterChange.of(journals)) {
             ClusterNode node = change.origin().node();
             JournalEntry entry = change.origin().entry();
+            if (!isVisible.test(entry)) {
+                continue;
+            }
             String id = entry.number() + (node.isLocal() ? "" : "@" + node.id());
             JournalText.add(table, entry, new Cell(id, entry.number()), node.id(), Cell.list(change.others()))
                     .with("id", id);
@@ -51,6 +60,8 @@ public record ClusterJournalText(List<Answer<List<JournalEntry>>> journals) {
         journal.failure().ifPresent(failure -> {
             throw new IllegalArgumentException(failure.getMessage());
         });
-        return new JournalText(journal.value().orElseThrow()).details(number, nodeId);
+        return new JournalText(
+                        journal.value().orElseThrow().stream().filter(isVisible).toList())
+                .details(number, nodeId);
     }
 }

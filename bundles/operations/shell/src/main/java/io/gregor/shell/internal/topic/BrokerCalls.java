@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerCalls implements AutoCloseable {
     /** How long a broker may take for a request that only reads. */
-    static final int READ_TIMEOUT_MS = 5_000;
+    public static final int READ_TIMEOUT_MS = 5_000;
+
+    /** How long the controller may take for a change. */
+    static final int CHANGE_TIMEOUT_MS = 30_000;
 
     private static final long POLL_MS = 50;
     private static final int ATTEMPTS = 40;
@@ -126,7 +129,8 @@ public final class BrokerCalls implements AutoCloseable {
      *
      * @throws IllegalArgumentException if it does not respond
      */
-    <R extends AbstractResponse> R call(int id, AbstractRequest.Builder<?> request, Class<R> type, int timeoutMs) {
+    public <R extends AbstractResponse> R call(
+            int id, AbstractRequest.Builder<?> request, Class<R> type, int timeoutMs) {
         for (int attempt = 1; ; attempt++) {
             R response = ask(Map.of(id, request), type, timeoutMs).get(id);
             if (response == null) {
@@ -139,6 +143,22 @@ public final class BrokerCalls implements AutoCloseable {
             }
             time.sleep(POLL_MS);
         }
+    }
+
+    /**
+     * Sends a change once, through a broker that forwards it to the controller.
+     *
+     * @param list the command that shows whether a change without an answer was made
+     */
+    public <R extends AbstractResponse> R change(
+            int id, AbstractRequest.Builder<?> request, Class<R> type, String list) {
+        R response = ask(Map.of(id, request), type, CHANGE_TIMEOUT_MS).get(id);
+        if (response == null || response.errorCounts().containsKey(Errors.REQUEST_TIMED_OUT)) {
+            throw new IllegalArgumentException("not known whether the change is made, and the journal lacks it: broker="
+                    + id + ": " + failures.getOrDefault(id, "the controller has not answered") + "; see " + list
+                    + " and node:list");
+        }
+        return response;
     }
 
     /** Returns whether this is no error, and else notes what is missing. */
@@ -154,7 +174,7 @@ public final class BrokerCalls implements AutoCloseable {
     }
 
     /** Throws if this is an error. */
-    static void require(short errorCode, @Nullable String message, String failed) {
+    public static void require(short errorCode, @Nullable String message, String failed) {
         if (errorCode != Errors.NONE.code()) {
             throw new IllegalArgumentException(Printable.of(failed + ": " + reason(errorCode, message)));
         }

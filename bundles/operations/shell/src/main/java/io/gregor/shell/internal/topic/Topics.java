@@ -87,7 +87,7 @@ public record Topics(BrokerCalls calls) {
         return state.replicas.length - state.addingReplicas.length;
     }
 
-    private static Cell records(
+    static Cell records(
             List<TopicPartition> partitions, Map<TopicPartition, Long> first, Map<TopicPartition, Long> end) {
         long sum = 0;
         for (TopicPartition partition : partitions) {

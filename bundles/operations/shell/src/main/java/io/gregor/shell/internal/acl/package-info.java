@@ -1,0 +1,5 @@
+/** Adds and removes ACLs. */
+@NullMarked
+package io.gregor.shell.internal.acl;
+
+import org.jspecify.annotations.NullMarked;

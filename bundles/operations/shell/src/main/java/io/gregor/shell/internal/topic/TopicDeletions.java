@@ -1,0 +1,159 @@
+package io.gregor.shell.internal.topic;
+
+import io.gregor.internal.change.Journal;
+import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.rules.Names;
+import io.gregor.shared.topics.StateTopics;
+import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.LateServices;
+import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.change.Subjects;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DeleteTopicsRequest;
+import org.apache.kafka.common.requests.DeleteTopicsResponse;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.server.config.ServerConfigs;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Deletes a topic unless something protects it. In the journal, the subject {@code topic/NAME} is removed. Shared: any thread. */
+@Component(service = TopicDeletions.class)
+public final class TopicDeletions {
+    private static final String KIND = "topic";
+    private static final String OF_TIERED_STORAGE = "__remote_log_metadata";
+    private static final String DISABLED = ServerConfigs.DELETE_TOPIC_ENABLE_CONFIG + "=false";
+
+    private final Brokers brokers;
+    private final NodeConfig node;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Journal journal;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LiveConfig live;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<NodeReconfigurable> parts = List.of();
+
+    /** Called by Declarative Services. */
+    @Activate
+    public TopicDeletions(@Reference Brokers brokers, @Reference NodeConfig node) {
+        this.brokers = brokers;
+        this.node = node;
+    }
+
+    /** Whether the entry is a deletion. */
+    public static boolean isIn(JournalEntry entry) {
+        return Subjects.areIn(entry, KIND) && entry.after().isEmpty();
+    }
+
+    public Details delete(Caller caller, ParsedArguments words) {
+        String name = words.word(0);
+        if (!caller.may(AclOperation.DELETE, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
+            caller.require(AclOperation.DELETE, ResourceType.TOPIC, name);
+        }
+        caller.require(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
+        TopicImage topic = Topics.find(brokers.image(), name, OptionalInt.empty());
+        requireUnprotected(caller, name);
+        TopicUse use = brokers.with(calls -> new TopicUse(calls, caller, topic));
+        String content =
+                "partitions=" + topic.partitions().size() + " records=" + use.records + " bytes=" + use.sizeBytes;
+        String what = "topic=" + name + " " + content
+                + (use.groups.isEmpty() ? "" : " groups=" + String.join(",", use.groups));
+        boolean needsForce = !use.objections.isEmpty() && !words.has("--force");
+        if (words.has("--dry-run")) {
+            return result(topic, use, what + " would be deleted" + (needsForce ? " only with --force" : ""), true)
+                    .with("change", null);
+        }
+        if (needsForce) {
+            throw new IllegalArgumentException(
+                    what + " is not deleted: " + String.join("; ", use.objections) + "; --force deletes it anyway");
+        }
+        if (!Long.valueOf(0).equals(use.records.value()) && !words.has("--yes") && !words.has("--force")) {
+            throw new StatusException(
+                    StatusException.UNCONFIRMED,
+                    what + " is not deleted yet, because that cannot be undone; --yes confirms it");
+        }
+        Journal open = LateServices.require(journal, "the journal is not open yet");
+        send(topic);
+        long number = new Subjects(
+                        Map.of(Subjects.path(List.of(KIND, name)), "id=" + topic.id() + " " + content), Map.of())
+                .writeTo(open, caller, Subjects.NONE);
+        brokers.await(image -> image.topics().getTopic(topic.id()) == null);
+        return result(topic, use, what + " deleted", false).with("change", number == Subjects.NONE ? null : number);
+    }
+
+    /** No option overrides these. */
+    private void requireUnprotected(Caller caller, String topic) {
+        if (Topic.isInternal(topic) || StateTopics.isState(topic) || topic.equals(OF_TIERED_STORAGE)) {
+            throw refusal(topic, "it is internal, and the brokers or their plugins keep their state in it");
+        }
+        if (!node.values().getBoolean(ServerConfigs.DELETE_TOPIC_ENABLE_CONFIG)) {
+            throw refusal(topic, "this node has " + DISABLED + "; change that in its file, and restart it");
+        }
+        Map<String, Object> settings = new HashMap<>(LateServices.require(live, "guard rails are not known yet")
+                .current()
+                .values()
+                .originals());
+        settings.keySet().removeIf(key -> parts.stream().noneMatch(part -> part.owns(key)));
+        new NoDeleteRules(settings)
+                .refusing(caller.context().map(Names::principal).orElse(""), caller.source(), topic)
+                .ifPresent(rule -> {
+                    throw refusal(
+                            topic,
+                            "guardrail=" + rule
+                                    + " demands no-delete; exempt the topic with --except-topic of guardrail:set");
+                });
+    }
+
+    /** By its id, so that a topic which was made again meanwhile stays. */
+    private void send(TopicImage topic) {
+        var request = new DeleteTopicsRequest.Builder(new DeleteTopicsRequestData()
+                .setTimeoutMs(BrokerCalls.CHANGE_TIMEOUT_MS)
+                .setTopics(List.of(new DeleteTopicsRequestData.DeleteTopicState().setTopicId(topic.id()))));
+        var result = brokers.with(
+                        calls -> calls.change(node.nodeId(), request, DeleteTopicsResponse.class, "topic:list"))
+                .data()
+                .responses()
+                .iterator()
+                .next();
+        if (result.errorCode() == Errors.TOPIC_DELETION_DISABLED.code()) {
+            throw refusal(topic.name(), "the controller has " + DISABLED + "; change that in its file, and restart it");
+        }
+        BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + topic.name() + " is not deleted");
+    }
+
+    private static IllegalArgumentException refusal(String topic, String reason) {
+        return new IllegalArgumentException("topic=" + topic + " is not deleted: " + reason);
+    }
+
+    private static Details result(TopicImage topic, TopicUse use, String message, boolean isDryRun) {
+        Details result = Details.message(message);
+        use.objections.forEach(objection -> result.print("warning: " + objection));
+        return result.with("topic", topic.name())
+                .with("partitions", topic.partitions().size())
+                .with("records", use.records)
+                .with("sizeBytes", use.sizeBytes)
+                .with("groups", use.groups)
+                .with("warnings", List.copyOf(use.objections))
+                .with("dryRun", isDryRun);
+    }
+}
