@@ -67,7 +67,7 @@ class SlowClientsIT {
     /** Has the effect of a slow network between the leader and broker 3. */
     private static final String SLOW_LINK =
             """
-            import io.gregor.api.filter.*;
+            import io.gregor.api.*;
             import java.util.concurrent.*;
             import org.apache.kafka.common.requests.FetchRequest;
             @FiltersApis(api_key = 1, listener = "REPLICATION")
@@ -81,12 +81,12 @@ class SlowClientsIT {
             }
             """;
 
-    private static final String FROM_START = "auto.offset.reset=earliest";
     private static final List<String> SETTINGS = List.of(
             "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "allow.everyone.if.no.acl.found=true",
             "auto.create.topics.enable=false",
             "broker.session.timeout.ms=60000",
+            "offsets.topic.num.partitions=1",
             "num.io.threads=2",
             "num.network.threads=1");
 
@@ -111,8 +111,7 @@ class SlowClientsIT {
         deploy(3, "Approval", SLOW_WRITES);
         sound = new WatchedClients(cluster);
         sound.produce("sound-producer", "sound", 200, 20);
-        AtomicLong read =
-                sound.consume("sound-consumer", "sound", 0, "group.id=sound-group", "enable.auto.commit=true");
+        AtomicLong read = sound.consume("sound-consumer", "sound", 0, "group.id=sound-group", "fetch.max.wait.ms=500");
         soon().until(() -> read.get() > 300);
     }
 
@@ -140,7 +139,7 @@ class SlowClientsIT {
     @Test
     void consumerQuota() {
         shell(1, "quota:set --client export consumer_byte_rate=200000");
-        slow.consume("export", "large", 0, "group.id=exports", FROM_START);
+        slow.consume("export", "large", 0, "group.id=exports");
         assertCause("exports", "the quota consumer_byte_rate=200000 of client-id=export");
     }
 
@@ -190,7 +189,8 @@ class SlowClientsIT {
 
     @Test
     void tooFewProcessors() throws IOException {
-        byte[] request = RawClient.bytes(new ApiVersionsRequest.Builder().build(), 1);
+        byte[] request = Utils.toArray(
+                RawClient.frame(ByteBuffer.wrap(RawClient.bytes(new ApiVersionsRequest.Builder().build(), 1))));
         ByteBuffer burst = ByteBuffer.allocate(500 * request.length);
         while (burst.hasRemaining()) {
             burst.put(request);
@@ -245,7 +245,7 @@ class SlowClientsIT {
     @Test
     void consumerThatDoesNotRead() {
         KafkaConsumer<String, String> consumer =
-                cluster.clients().consumer("client.id=sleepy", "max.partition.fetch.bytes=8000000", FROM_START);
+                cluster.clients().consumer("client.id=sleepy", "max.partition.fetch.bytes=8000000");
         consumer.assign(List.of(new TopicPartition("large", 0)));
         slow.repeat(
                 60_000,

@@ -30,8 +30,7 @@ public class ExplainCases {
         shell("quota:set --client throttled producer_byte_rate=1000");
         try {
             clients.produce("throttled", "explained", 200_000, 1_000);
-            AtomicLong read =
-                    clients.consume("reader", "explained", 0, "group.id=explained-group", "auto.offset.reset=earliest");
+            AtomicLong read = clients.consume("reader", "explained", 0, "group.id=explained-group");
             soon().until(() -> read.get() > 0
                     && cluster.shell(1, "connection:list client-id=throttled")
                             .output()

@@ -36,7 +36,8 @@ public final class NodeBenchmark {
                     "filters",
                     "guardrails",
                     "contracts",
-                    "masks"),
+                    "masks",
+                    "explain"),
             Set.of("--baseline", "--cases"),
             Map.ofEntries(
                     Map.entry("--idle-partitions", new Options.Range(1_000, 1, 10_000)),
@@ -136,6 +137,7 @@ public final class NodeBenchmark {
             case "connections" -> new ConnectionsLoad(options, warmUp);
             case "start" -> new StartLoad();
             case "partitions" -> new PartitionsLoad(options);
+            case "explain" -> new ExplainLoad(options);
             case "guardrails" -> new GuardrailsLoad(options);
             case "contracts" -> new ContractsLoad(options, warmUp);
             case "masks" -> new MasksLoad(options);

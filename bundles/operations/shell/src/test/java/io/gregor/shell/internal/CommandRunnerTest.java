@@ -3,7 +3,7 @@ package io.gregor.shell.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.shell.ConnectionCommands;
-import io.gregor.shell.QueueCommands;
+import io.gregor.shell.HandlerCommands;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -104,7 +104,7 @@ class CommandRunnerTest {
         }
         add("felix", samples, "lb");
         DeclaredCommand.of(new ConnectionCommands()).forEach(this::add);
-        DeclaredCommand.of(new QueueCommands()).forEach(this::add);
+        DeclaredCommand.of(new HandlerCommands()).forEach(this::add);
     }
 
     private void add(DeclaredCommand command) {

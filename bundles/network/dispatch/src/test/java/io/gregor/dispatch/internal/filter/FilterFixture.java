@@ -16,6 +16,7 @@ import io.gregor.internal.request.OutgoingResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -35,8 +36,9 @@ final class FilterFixture {
     public final FilterServices filters = services.filters;
     final RequestChannel channel = new RequestChannel(10);
     public final List<DispatchedRequest> completed = new ArrayList<>();
-    final RoleDispatcher dispatcher =
-            new RoleDispatcher(services.registry, channel, System::nanoTime, completed::add, new QuotaMeter(false));
+    LongSupplier clockNs = System::nanoTime;
+    final RoleDispatcher dispatcher = new RoleDispatcher(
+            services.registry, channel, () -> clockNs.getAsLong(), completed::add, new QuotaMeter(false));
     final RequestIntake intake = new RequestIntake(services.registry, channel, dispatcher);
     public final FakeConnection connection = new FakeConnection();
 

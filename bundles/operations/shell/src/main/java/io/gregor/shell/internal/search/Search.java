@@ -71,6 +71,7 @@ public final class Search {
         for (int partition : query.partitions()) {
             if (partition > position.partition()) {
                 position = position.at(partition, 0);
+                goesOn = goesOn && pace.next();
             }
             goesOn = goesOn && (partition < position.partition() || searchPartition());
             if (!goesOn && !isAtEnd()) {

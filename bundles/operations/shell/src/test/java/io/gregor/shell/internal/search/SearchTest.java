@@ -217,6 +217,19 @@ class SearchTest {
     }
 
     @Test
+    void partitionsThatAreRefusedDoNotOutlastTheTimeLimit() throws IOException {
+        fill(50, 1);
+        log.beforeRead = partition -> {
+            throw new TopicLog.UnreadableException("refused", false);
+        };
+
+        JsonNode result = search("b --for 1s --pace 100");
+
+        assertThat(result.get("partitionsLeftOut").asInt()).isEqualTo(10);
+        assertThat(result.get("continue").asText()).startsWith("10:0:");
+    }
+
+    @Test
     void recordsThatRetentionDeletesMeanwhileAreCounted() throws IOException {
         fill(1, 5);
         log.beforeRead = partition ->
