@@ -5,6 +5,9 @@ import io.gregor.api.schemas.BadRecordException;
 import io.gregor.api.schemas.TypedBatch;
 import io.gregor.api.schemas.UndecidedException;
 import io.gregor.api.schemas.UndecidedException.Why;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One rule on some records, and what it has met. Owned by the thread of the call. */
@@ -12,6 +15,7 @@ final class RuleRun {
     private final Transform rule;
     private final TypedBatch batch;
     private final Consequences consequences;
+    private final List<FilteredRecord> skipped = new ArrayList<>();
     private int hits;
     private int unreadable;
     private boolean isBlocked;
@@ -26,6 +30,17 @@ final class RuleRun {
 
     /** Runs the rule on a record. Returns whether further rules see it. */
     boolean keeps(FilteredRecord record, Action.Scene scene) {
+        return read(record, scene, effect -> apply(record, effect));
+    }
+
+    /** Meets a record that an earlier rule could not read and has skipped. A rule that is told to fail still does. */
+    void meetSkipped(FilteredRecord record, Action.Scene scene) {
+        if (rule.unreadable() == Transform.Unreadable.FAIL) {
+            var unused = read(record, scene, effect -> false);
+        }
+    }
+
+    private boolean read(FilteredRecord record, Action.Scene scene, Predicate<Action.Effect> ifReadable) {
         Action.Effect effect;
         try {
             effect = rule.action().on(record, batch.typed(record), scene);
@@ -37,6 +52,10 @@ final class RuleRun {
             // Its message could quote the record.
             return unreadable(record, "it is not of the form that Connect's converter and transforms need");
         }
+        return ifReadable.test(effect);
+    }
+
+    private boolean apply(FilteredRecord record, Action.Effect effect) {
         if (Action.NONE.equals(effect)) {
             return true;
         }
@@ -60,6 +79,7 @@ final class RuleRun {
             return true;
         }
         if (rule.ifUnreadable() == Transform.Unreadable.SKIP) {
+            skipped.add(record);
             consequences.remove(record);
         } else {
             isBlocked |= rule.direction() == Direction.READ;
@@ -111,6 +131,11 @@ final class RuleRun {
 
     int unreadable() {
         return unreadable;
+    }
+
+    /** Those that it has removed because it could not read them. */
+    List<FilteredRecord> skipped() {
+        return skipped;
     }
 
     boolean isBlocked() {

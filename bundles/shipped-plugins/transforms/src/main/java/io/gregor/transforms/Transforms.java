@@ -150,8 +150,11 @@ public final class Transforms implements AutoCloseable {
                 records.partition().partition(),
                 records.context().principal());
         List<FilteredRecord> left = Utils.toList(records);
+        List<FilteredRecord> skipped = new ArrayList<>();
         for (RuleRun run : runs) {
+            skipped.forEach(record -> run.meetSkipped(record, scene));
             left.removeIf(record -> !run.keeps(record, scene));
+            skipped.addAll(run.skipped());
             count(run, records);
         }
     }
