@@ -10,6 +10,8 @@ import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ConfigEdit;
 import io.gregor.shell.internal.ListenerEdit;
 import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.listener.ListenerKeys;
+import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.kafka.common.network.ListenerName;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -41,25 +44,39 @@ public final class ListenerCommands implements CommandSet {
     @Command(
             name = "listener:list",
             example = "listener:list",
-            details = "For the states, see docs/reference/changes.md#listeners.")
+            details =
+                    "The authenticator that `gregor.authenticator` chooses follows the protocol, as in `PLAINTEXT+by-address`.\n"
+                            + "For the states, see docs/reference/changes.md#listeners.")
     @Descriptor("lists the listeners with their address, state, network threads and connections")
-    @JsonNames("role listener protocol address host port state processors connections")
+    @JsonNames("role listener protocol address host port state processors connections authenticator")
     public Table list() {
         Table table = new Table("ROLE", "LISTENER", "PROTOCOL", "ADDRESS", "STATE", "PROCESSORS", "CONNECTIONS");
         ByRole.sorted(transports)
                 .forEach((role, transport) -> transport.listeners().forEach(row -> table.add(
                                 role,
                                 row.name(),
-                                row.protocol(),
+                                new Cell(
+                                        row.protocol()
+                                                + authenticator(row)
+                                                        .map(name -> "+" + name)
+                                                        .orElse(""),
+                                        row.protocol()),
                                 new Address(row.host(), row.port()),
                                 row.state(),
                                 row.processors(),
                                 row.connections())
                         .with("host", row.host())
-                        .with("port", row.port())));
+                        .with("port", row.port())
+                        .with("authenticator", authenticator(row).orElse(null))));
         List<String> problems = new ArrayList<>();
         ByRole.sorted(transports).forEach((role, transport) -> problems.addAll(transport.problems()));
         return table.withNotesBelow(problems);
+    }
+
+    private Optional<String> authenticator(TransportView.ListenerRow row) {
+        return Optional.ofNullable(changes.live)
+                .flatMap(live ->
+                        ListenerKeys.authenticator(live.current(), new ListenerName(row.name()).configPrefix()));
     }
 
     @Command(

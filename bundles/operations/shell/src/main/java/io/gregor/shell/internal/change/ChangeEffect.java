@@ -6,6 +6,8 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.listener.ListenerKeys;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -36,9 +38,15 @@ public record ChangeEffect(Proposal proposal, CurrentSettings before) {
     /** What follows "change N" once it is stored. */
     public String verdict(NodeConfig after, Map<String, String> notApplied) {
         Map<String, String> idle = new TreeMap<>(notApplied);
+        List<String> passed = new ArrayList<>();
         proposal.values().keySet().stream()
                 .filter(key -> !bare(key).equals(key) && !ListenerKeys.contain(bare(key)))
-                .forEach(key -> idle.putIfAbsent(key, NOT_OF_LISTENER));
+                .forEach(key -> ListenerKeys.pluginPart(after, prefix(key))
+                        .ifPresentOrElse(
+                                part -> passed.add(
+                                        "key=" + key + (proposal.values().get(key) == null ? " is no longer" : " is")
+                                                + " passed to " + part),
+                                () -> idle.putIfAbsent(key, NOT_OF_LISTENER)));
         idle.keySet().removeIf(key -> proposal.values().get(key) == null);
         if (!idle.isEmpty()) {
             return (idle.size() < proposal.values().size()
@@ -47,6 +55,9 @@ public record ChangeEffect(Proposal proposal, CurrentSettings before) {
                     + idle.entrySet().stream()
                             .map(one -> "key=" + one.getKey() + " (" + one.getValue() + ")")
                             .collect(Collectors.joining(", "));
+        }
+        if (!passed.isEmpty()) {
+            return "applied; " + String.join(", ", passed) + ", for new connections";
         }
         boolean isSame = proposal.scope() == Scope.NODE
                 && proposal.values().entrySet().stream()
@@ -70,6 +81,10 @@ public record ChangeEffect(Proposal proposal, CurrentSettings before) {
                 ? typed.toString()
                 : ConfigDef.convertToString(
                         config.values().values().get(bare(key)), config.values().typeOf(bare(key)));
+    }
+
+    private static String prefix(String key) {
+        return key.substring(0, key.length() - bare(key).length());
     }
 
     static String bare(String key) {

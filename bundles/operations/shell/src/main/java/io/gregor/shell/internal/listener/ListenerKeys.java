@@ -1,7 +1,10 @@
 package io.gregor.shell.internal.listener;
 
+import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.keys.GregorConfigs;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
@@ -44,6 +47,28 @@ public final class ListenerKeys {
 
     private static boolean isOfSecurity(String key) {
         return (key.startsWith("ssl.") || key.startsWith("sasl.")) && KAFKAS.contains(key);
+    }
+
+    /** The authenticator that a listener's settings choose instead of its protocol's. */
+    public static Optional<String> authenticator(NodeConfig config, String prefix) {
+        return chosen(config, prefix, GregorConfigs.AUTHENTICATOR_CONFIG);
+    }
+
+    /** The plugin's part of a listener, which gets all its keys, in words. */
+    public static Optional<String> pluginPart(NodeConfig config, String prefix) {
+        return authenticator(config, prefix)
+                .filter(name -> !name.matches("none|sasl"))
+                .map(name -> "authenticator " + name)
+                .or(() -> chosen(config, prefix, GregorConfigs.CHANNEL_LAYER_CONFIG)
+                        .filter(name -> !name.matches("plain|tls"))
+                        .map(name -> "channel layer " + name));
+    }
+
+    private static Optional<String> chosen(NodeConfig config, String prefix, String key) {
+        Map<String, Object> given = config.values().originals();
+        return Optional.ofNullable(given.getOrDefault(prefix + key, given.get(key)))
+                .map(name -> name.toString().strip())
+                .filter(name -> !name.isEmpty());
     }
 
     /** Whether the key has a meaning, but not as a setting with a listener's prefix. No plugin owns it then. */

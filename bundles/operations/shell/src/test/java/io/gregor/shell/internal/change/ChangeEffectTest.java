@@ -54,6 +54,17 @@ class ChangeEffectTest {
                 .startsWith("applied in part");
     }
 
+    @Test
+    void aListenersOwnKeyIsPassedToItsAuthenticator() {
+        var after = FakeNodeConfig.of(Map.of("listener.name.lab.gregor.authenticator", "by-address"));
+
+        assertThat(effect(false, "listener.name.lab.realm=b").verdict(after, Map.of()))
+                .isEqualTo(
+                        "applied; key=listener.name.lab.realm is passed to authenticator by-address, for new connections");
+        assertThat(effect(false, "listener.name.other.realm=b").verdict(after, Map.of()))
+                .startsWith("is stored, but has no effect");
+    }
+
     private static ChangeEffect effect(boolean isDryRun, String... assignments) {
         return new ChangeEffect(
                 Settings.proposal(Scope.NODE, isDryRun, assignments), Settings.stored(STORED, Map.of()));
