@@ -18,6 +18,7 @@ import io.gregor.shell.internal.plugin.SettingChanges;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.Topics;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,14 +61,14 @@ public final class TopicChanges implements SettingChanges {
     }
 
     @Override
-    public String changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun) {
+    public OfTopic changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun) {
         TopicChange change = new TopicChange(topic, values);
         return make(caller, topic, image -> requireOnAllBrokers(based(change, image)), isDryRun, Subjects.NONE)
-                .message();
+                .forPlugin();
     }
 
     @Override
-    public String changeTopic(
+    public OfTopic changeTopic(
             Caller caller,
             String topic,
             Set<String> keys,
@@ -78,7 +79,7 @@ public final class TopicChanges implements SettingChanges {
             stored.keySet().retainAll(keys);
             return requireOnAllBrokers(new TopicChange(topic, change.apply(stored)).expecting(image));
         };
-        return make(caller, topic, plan, isDryRun, Subjects.NONE).message();
+        return make(caller, topic, plan, isDryRun, Subjects.NONE).forPlugin();
     }
 
     /** The journal takes the previous values from the image. Kafka's keys alone must work with its controller too. */
@@ -120,6 +121,10 @@ public final class TopicChanges implements SettingChanges {
     }
 
     private record Made(Table changes, @Nullable Long number, String message) {
+        OfTopic forPlugin() {
+            return new OfTopic(message, changes);
+        }
+
         Details details(boolean isDryRun) {
             return ChangeProgress.result(
                     number == null && !isDryRun ? Preview.none() : Preview.of("", changes), number, isDryRun, message);
@@ -155,7 +160,8 @@ public final class TopicChanges implements SettingChanges {
         Function<String, @Nullable String> before = shown(TopicChange.stored(image, change.topic())::get, open);
         Function<String, @Nullable String> after = shown(change.values()::get, open);
         Table table = new Table("KEY", "BEFORE", "AFTER");
-        keys.forEach(key -> table.add(key, cell(before.apply(key)), cell(after.apply(key))));
+        keys.forEach(key ->
+                table.add(key, cell(before.apply(key), after.apply(key)), cell(after.apply(key), before.apply(key))));
         String subject = "topic=" + change.topic();
         if (keys.isEmpty() || isDryRun) {
             return new Made(
@@ -177,9 +183,15 @@ public final class TopicChanges implements SettingChanges {
         return key -> open.contains(key) || values.apply(key) == null ? values.apply(key) : SecretKeys.HIDDEN;
     }
 
-    private static Cell cell(@Nullable String value) {
-        return value == null || value.length() <= SHOWN_CHARS
-                ? Cell.of(value)
-                : new Cell(value.substring(0, SHOWN_CHARS) + "…", value);
+    /** Of a long value, such as a schema, the text has the part where it begins to differ from the other. */
+    private static Cell cell(@Nullable String value, @Nullable String other) {
+        if (value == null || value.length() <= SHOWN_CHARS) {
+            return Cell.of(value);
+        }
+        int same = other == null ? 0 : Arrays.mismatch(value.toCharArray(), other.toCharArray());
+        int start = Math.max(0, same - SHOWN_CHARS / 3);
+        int end = Math.min(value.length(), start + SHOWN_CHARS);
+        return new Cell(
+                (start > 0 ? "…" : "") + value.substring(start, end) + (end < value.length() ? "…" : ""), value);
     }
 }

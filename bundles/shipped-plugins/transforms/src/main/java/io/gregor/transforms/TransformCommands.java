@@ -94,7 +94,7 @@ public final class TransformCommands implements CommandProvider {
                 "[--dry-run]: only tries the rule, and shows records before and after"
             })
     @JsonNames("message replaces ifUnreadable tombstones tried hits unreadable warnings{warning}"
-            + " examples{partition offset when record}")
+            + " examples{partition offset when record} changes{key before after}")
     public Map<String, Object> set(CommandCall call) throws InterruptedException {
         ClusterMetadata.Topic topic = TopicArgument.of(call, AclOperation.ALTER_CONFIGS, metadata);
         RuleTrial trial = new RuleTrial(transforms.typed, topic, RecentRecords.of(call, topic, topics));

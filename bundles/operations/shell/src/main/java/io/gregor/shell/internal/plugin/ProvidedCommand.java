@@ -13,8 +13,10 @@ import io.gregor.shell.internal.CommandPage;
 import io.gregor.shell.internal.OutputOptions;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.Syntax;
+import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Json;
 import io.gregor.shell.internal.output.Output;
+import io.gregor.shell.internal.output.Table;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -48,6 +51,7 @@ import org.slf4j.LoggerFactory;
 record ProvidedCommand(
         String plugin, long bundleId, CommandProvider provider, Method method, Supplier<SettingChanges> changes) {
     private static final Logger LOGGER = LoggerFactory.getLogger(ProvidedCommands.class);
+    private static final String CHANGES = "changes";
 
     ShellCommand declared() {
         return method.getAnnotation(ShellCommand.class);
@@ -79,10 +83,16 @@ record ProvidedCommand(
         ParsedArguments words = Syntax.of(page()).read(typed);
         boolean takesFilters = CommandPage.takesFilters(method);
         List<String> arguments = takesFilters ? List.of() : words.from(0);
-        CommandCall call = new Running(arguments, words, user, progress, new AtomicReference<>(""), changes);
+        List<Table> previews = new CopyOnWriteArrayList<>();
+        CommandCall call = new Running(arguments, words, user, progress, new AtomicReference<>(""), changes, previews);
         try {
             Object result = Objects.requireNonNull(method.invoke(provider, call), "it has returned null");
-            return new PluginOutput(call).of(result, takesFilters ? words.from(0) : List.of());
+            Output output = new PluginOutput(call).of(result, takesFilters ? words.from(0) : List.of());
+            boolean hasOwn = result instanceof Map<?, ?> values && values.containsKey(CHANGES);
+            if (previews.size() == 1 && !hasOwn && output instanceof Details details) {
+                addPreview(details, previews.get(0));
+            }
+            return output;
         } catch (ReflectiveOperationException | RuntimeException thrown) {
             Throwable cause = unwrapped(thrown);
             if (cause instanceof InterruptedException interrupted) {
@@ -96,6 +106,14 @@ record ProvidedCommand(
             String reason = user.clusterUser().isPresent() ? cause.getClass().getName() : message(cause);
             throw new IllegalArgumentException(
                     "plugin=" + plugin + " has failed, see the node's log: " + reason, cause);
+        }
+    }
+
+    /** The dry run of a change of one topic shows its values before and after. */
+    private static void addPreview(Details details, Table preview) {
+        details.with(CHANGES, preview);
+        if (!preview.texts("KEY").isEmpty()) {
+            details.print(CHANGES).printLines(preview.text().indent(2).stripTrailing());
         }
     }
 
@@ -124,7 +142,8 @@ record ProvidedCommand(
             Invoker invoker,
             PrintStream console,
             AtomicReference<String> shown,
-            Supplier<SettingChanges> changes)
+            Supplier<SettingChanges> changes,
+            List<Table> previews)
             implements CommandCall {
         @Override
         public List<String> options(String name) {
@@ -164,20 +183,27 @@ record ProvidedCommand(
         @Override
         public String changeTopic(String topic, Map<String, @Nullable String> values) {
             require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
-            return changes.get().changeTopic(caller(), topic, values, has("--dry-run"));
+            return noted(changes.get().changeTopic(caller(), topic, values, has("--dry-run")));
         }
 
         @Override
         public String changeTopic(
                 String topic, ConfigDef keys, Function<Map<String, String>, Map<String, @Nullable String>> change) {
             require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
-            return changes.get().changeTopic(caller(), topic, keys.names(), change, has("--dry-run"));
+            return noted(changes.get().changeTopic(caller(), topic, keys.names(), change, has("--dry-run")));
         }
 
         @Override
         public String changeCluster(Map<String, @Nullable String> values) {
             require(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
             return changes.get().changeCluster(caller(), values, has("--dry-run"));
+        }
+
+        private String noted(SettingChanges.OfTopic change) {
+            if (has("--dry-run")) {
+                previews.add(change.changes());
+            }
+            return change.message();
         }
 
         private Caller caller() {

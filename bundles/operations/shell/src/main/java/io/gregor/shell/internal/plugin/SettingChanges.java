@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.plugin;
 
 import io.gregor.shell.internal.Caller;
+import io.gregor.shell.internal.output.Table;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -8,11 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes settings for a plugin's command, and returns what to tell its user. Shared: any thread. */
 public interface SettingChanges {
+    /** A line for the user, and a row for each key that changes. */
+    record OfTopic(String message, Table changes) {}
+
     /** See {@code CommandCall.changeTopic}. */
-    String changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun);
+    OfTopic changeTopic(Caller caller, String topic, Map<String, @Nullable String> values, boolean isDryRun);
 
     /** The same with a function, which gets the stored values of these keys. */
-    String changeTopic(
+    OfTopic changeTopic(
             Caller caller,
             String topic,
             Set<String> keys,
