@@ -70,7 +70,8 @@ public final class ChangeCommands implements CommandSet {
                     The order follows the nodes' own clocks. The id `7@2` means change 7 of node 2; to undo it, run
                     `change:undo 7` on node 2. `alsoOn` names the other nodes that applied the same cluster default
                     within a minute. `node` is null in a cluster of one node, and with `--local`. The values of plugins'
-                    keys are hidden. See docs/reference/changes.md#the-journal and docs/reference/shell.md#all-nodes.""")
+                    keys are hidden, except for faults and guard rails.
+                    See docs/reference/changes.md#the-journal and docs/reference/shell.md#all-nodes.""")
     @Descriptor("lists the changes of settings and plugins on all nodes, newest first")
     @Arguments({Table.FILTERS, "[--local]: only the journal of this node"})
     @JsonNames("change id node alsoOn timeMs who source scope keys result ofSettings changes")

@@ -3,9 +3,13 @@ package io.gregor.shared.secrets;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Hides the secret values of a journal entry. Earlier releases have kept some. Immutable. */
 public final class JournalSecrets {
+    /** The rules of shipped plugins. Their keys have no definition, but whoever may read the journal may list them too. */
+    private static final Pattern PUBLIC_RULE = Pattern.compile("(faults\\.rule|guardrails\\.(rule|v2))\\.[a-z0-9-]+");
+
     private JournalSecrets() {}
 
     /** Returns the entry with its secret values hidden, also in the result. */
@@ -23,7 +27,10 @@ public final class JournalSecrets {
 
     private static Map<String, String> shown(Map<String, String> values) {
         Map<String, String> shown = new TreeMap<>(values);
-        shown.replaceAll((key, value) -> key.equals(JournalEntry.MORE_KEYS) ? value : SecretKeys.shown(key, value));
+        shown.replaceAll((key, value) ->
+                key.equals(JournalEntry.MORE_KEYS) || PUBLIC_RULE.matcher(key).matches()
+                        ? value
+                        : SecretKeys.shown(key, value));
         return shown;
     }
 }

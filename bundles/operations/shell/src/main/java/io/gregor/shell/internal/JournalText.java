@@ -8,6 +8,7 @@ import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -149,6 +150,10 @@ public record JournalText(List<JournalEntry> entries) {
     private static SortedSet<String> keys(JournalEntry entry) {
         SortedSet<String> keys = new TreeSet<>(entry.before().keySet());
         keys.addAll(entry.after().keySet());
+        // The id of a topic is there only for an undo.
+        keys.removeIf(key -> !entry.isOfSettings()
+                && key.matches("topic/[^/]+")
+                && Objects.equals(entry.before().get(key), entry.after().get(key)));
         return keys;
     }
 
