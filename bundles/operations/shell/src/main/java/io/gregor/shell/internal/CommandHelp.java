@@ -41,9 +41,10 @@ public record CommandHelp(List<CommandPage> pages) {
         }
         if (texts.isEmpty()) {
             throw new IllegalArgumentException("unknown command=" + command
-                    + names.nearest(command)
-                            .map(name -> ", did you mean " + name + "?")
-                            .orElse(", help lists all"));
+                    + ", "
+                    + names.missingPlugin(command)
+                            .or(() -> names.nearest(command).map(name -> "did you mean " + name + "?"))
+                            .orElse("help lists all"));
         }
         return String.join("\n\n", texts);
     }

@@ -41,6 +41,15 @@ public final class CommandNames {
             "scr:info",
             "scr:config");
 
+    /** The plugins of the distribution, each with a pattern of its commands. */
+    private static final Map<String, String> SHIPPED = Map.of(
+            "balance",
+                    "balance:.*|cluster:balance|log-dir:empty|node:(decommission|demote|restore)|replica:rebuild|topic:replicas",
+            "contracts", "contracts?:.*",
+            "faults", "faults?:.*",
+            "guardrails", "guardrails?:.*|client:top",
+            "transforms", "transforms?:.*");
+
     private final SortedSet<String> names;
 
     CommandNames(Collection<String> names) {
@@ -89,6 +98,16 @@ public final class CommandNames {
         return names.stream()
                 .filter(name -> name.substring(name.indexOf(':') + 1).equalsIgnoreCase(function))
                 .toList();
+    }
+
+    /** Says how to get an unknown command, if it belongs to a shipped plugin that offers none here. */
+    Optional<String> missingPlugin(String typed) {
+        return SHIPPED.entrySet().stream()
+                .filter(plugin -> typed.matches(plugin.getValue())
+                        && names.stream().noneMatch(name -> name.matches(plugin.getValue())))
+                .map(plugin -> "it needs plugin=" + plugin.getKey() + " on a broker: run plugin:enable "
+                        + plugin.getKey() + " --cluster")
+                .findFirst();
     }
 
     /** Suggests a command for a mistyped name: one with a similar spelling, or with the same scope or function. */

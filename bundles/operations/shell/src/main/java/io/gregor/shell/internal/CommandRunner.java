@@ -173,7 +173,8 @@ public final class CommandRunner implements CommandLine {
         }
         String hint =
                 names.nearest(typed).map(name -> "did you mean " + name + "? ").orElse("");
-        err.println("unknown command=" + typed.split("=", 2)[0] + ", " + hint + "help lists all");
+        err.println("unknown command=" + typed.split("=", 2)[0] + ", "
+                + names.missingPlugin(typed).orElse(hint + "help lists all"));
         return FAILED;
     }
 
