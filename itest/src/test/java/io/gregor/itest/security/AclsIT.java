@@ -3,14 +3,17 @@ package io.gregor.itest.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.plugins.wrapper.Wrapper;
 import io.gregor.itest.plugins.wrapper.WrapperJar;
+import io.gregor.itest.shipped.Operator;
 import io.gregor.testkit.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,6 +99,46 @@ class AclsIT {
         assertThat(send("orders")).isNull();
         delete(prefix, elsewhere);
         assertThat(send("orders")).isInstanceOf(TopicAuthorizationException.class);
+    }
+
+    @Test
+    void theShellAddsRemovesAndUndoes() throws Exception {
+        Operator operator = new Operator(home);
+        String acls = " User:alice producer topic:shell- --prefixed";
+        topic("shell-made");
+        operator.run("acl:add User:alice DESCRIBE topic:shell- --prefixed");
+        assertThat(new ObjectMapper()
+                        .readTree(operator.run("acl:add" + acls + " --dry-run -o json"))
+                        .fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("change", "dryRun", "changes", "warnings", "message");
+        assertThat(send("shell-made")).isInstanceOf(TopicAuthorizationException.class);
+
+        assertThat(operator.run("acl:add" + acls)).contains("acls=2 added");
+        assertThat(send("shell-made")).isNull();
+        assertThat(operator.run("acl:remove" + acls)).contains("acls=3 removed");
+        assertThat(send("shell-made")).isInstanceOf(TopicAuthorizationException.class);
+        operator.run("change:undo");
+        assertThat(send("shell-made")).isNull();
+        operator.run("change:undo");
+        assertThat(operator.run("acl:list name=shell-")).contains("DESCRIBE").doesNotContain("WRITE");
+        operator.run("change:undo");
+    }
+
+    @Test
+    void theShellDoesNotLockOutAConnectedNode() throws Exception {
+        Operator operator = new Operator(home);
+        Map<String, Object> likeBroker = new HashMap<>(as("alice"));
+        likeBroker.put("client.id", "2");
+        operator.run("acl:add User:alice ALL cluster --host 127.0.0.1");
+        try (Admin other = Admin.create(likeBroker)) {
+            other.describeCluster().clusterId().get();
+
+            assertThat(operator.refusal("change:undo"))
+                    .contains("locks out the nodes that log in as principal=User:alice");
+        } finally {
+            operator.run("change:undo --force");
+        }
     }
 
     @Test

@@ -30,9 +30,15 @@ import org.apache.kafka.common.resource.ResourceType;
 /**
  * The ACLs that one command really adds or removes. In the journal, each is a subject {@code
  * acl/RESOURCE/PATTERN/NAME/PRINCIPAL/HOST/OPERATION/PERMISSION}, in the order of {@code acl:list}. Immutable.
+ *
+ * @param misses a warning for each ACL that was to be removed, but does not exist
  */
-public record AclChange(boolean isAddition, List<AclBinding> acls) {
+public record AclChange(boolean isAddition, List<AclBinding> acls, List<String> misses) {
     private static final String KIND = "acl";
+
+    AclChange(boolean isAddition, List<AclBinding> acls) {
+        this(isAddition, acls, List.of());
+    }
 
     /** Whether the entry is such a change. */
     public static boolean isIn(JournalEntry entry) {
@@ -54,7 +60,14 @@ public record AclChange(boolean isAddition, List<AclBinding> acls) {
                     "no such ACL of principal=" + filters.get(0).entryFilter().principal()
                             + ", nothing was changed; --prefixed, --deny and --host must be as acl:list shows them");
         }
-        return new AclChange(false, found);
+        List<String> misses = filters.stream()
+                .filter(filter -> found.stream().map(AclHosts::canonical).noneMatch(filter::matches))
+                .map(filter -> "no ACL has operation=" + filter.entryFilter().operation() + " host="
+                        + filter.entryFilter().host() + " on "
+                        + filter.patternFilter().resourceType() + " "
+                        + filter.patternFilter().name())
+                .toList();
+        return new AclChange(false, found, misses);
     }
 
     /** The change that takes an entry back, if its ACLs are still as it has left them. */

@@ -22,6 +22,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.network.ServerConnectionId;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
@@ -85,6 +86,7 @@ public final class AclChanges {
             throw new IllegalArgumentException(
                     "refused, nothing was changed: " + String.join("; ", warnings) + "; --force does it anyway");
         }
+        warnings.addAll(change.misses());
         warnings.addAll(review.warnings());
         String message = "acls=" + change.acls().size() + (isDryRun ? " would be" : "")
                 + (change.isAddition() ? " added" : " removed");
@@ -126,7 +128,10 @@ public final class AclChanges {
         return transports.stream()
                 .flatMap(transport -> transport.connections().stream())
                 .filter(row -> CLIENT_ID_OF_NODE.matcher(row.clientId()).matches())
-                .flatMap(row -> AclReview.Login.of(row.principal(), row.client().replaceFirst(":\\d+$", "")).stream())
+                .flatMap(
+                        row -> ServerConnectionId.fromString(row.id())
+                                .flatMap(id -> AclReview.Login.of(row.principal(), id.remoteHost()))
+                                .stream())
                 .toList();
     }
 }
