@@ -95,10 +95,11 @@ class ConsoleRightsIT {
 
         for (var path : bob.get("/api/openapi.json").json().get("paths").properties()) {
             boolean namesOne = path.getKey().matches("/api/(topic|group)/(?!list|lag).*");
+            String rest = path.getKey().endsWith("/delete") ? "--yes" : "a=b";
             Reply reply = bob.send(
                     path.getValue().has("get") ? "GET" : "POST",
                     path.getKey() + (namesOne ? "?arg=orders" : ""),
-                    namesOne ? "{\"arguments\":[\"orders\",\"a=b\"]}" : "{}");
+                    namesOne ? "{\"arguments\":[\"orders\",\"" + rest + "\"]}" : "{}");
             if (path.getKey().matches("/api/(topic|group)/(list|lag)")) {
                 assertThat(reply.body()).isEqualTo("{\"result\":[],\"notes\":[]}");
             } else if (!path.getKey().matches("/api/(status|session|openapi.json)")) {
@@ -207,6 +208,36 @@ class ConsoleRightsIT {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(
                             node.process().wholeLog("gregor-audit.log").lines())
                     .anyMatch(line -> line.matches(".*User:alice.*tally:add.*AUTHORIZATION_FAILED.*")));
+        }
+    }
+
+    @Test
+    void deletionsAclsAndQuotasEachNeedTheirOwnRight() throws Exception {
+        Operator operator = new Operator(node.process().home());
+        ConsoleClient bob = as("bob");
+        operator.run("acl:add User:bob ALTER_CONFIGS cluster; acl:add User:bob DELETE topic:salaries");
+        try {
+            assertThat(bob.change("quota:set", "--user", "bob", "producer_byte_rate=1", "--dry-run")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(bob.change("topic:delete", "salaries", "--dry-run").body())
+                    .contains("would be deleted")
+                    .doesNotContain("payroll");
+            assertThat(bob.get("/api/change/list").body()).contains("result").doesNotContain("acl/");
+            assertThat(as("admin").get("/api/change/list").body()).contains("acl/");
+            assertThat(as("admin")
+                            .change("acl:add", "User:bob", "ALL", "cluster", "--deny", "--dry-run")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(List.of(
+                            bob.change("acl:add", "User:bob", "ALL", "cluster"),
+                            bob.change("acl:remove", "User:alice", "ANY", "cluster"),
+                            bob.change("change:undo"),
+                            as("alice").change("topic:delete", "orders", "--force"),
+                            as("alice").change("quota:unset", "--user", "alice")))
+                    .allMatch(reply -> reply.status() == 403);
+        } finally {
+            operator.run("acl:remove User:bob ANY cluster topic:salaries");
         }
     }
 

@@ -34,11 +34,12 @@ class ShellJsonIT {
 
     /** These have no rows on a plain node. The tests of their commands check them against the same page. */
     private static final Set<String> EMPTY = Set.of(
+            "acl:add",
             "acl:list",
+            "acl:remove",
             "acl:test",
             "certificate:list",
             "filter:list",
-            "quota:list",
             "reassignment:list",
             "transaction:list");
 
@@ -62,6 +63,7 @@ class ShellJsonIT {
                     .all()
                     .get();
         }
+        shell.json("quota:set --client json producer_byte_rate=1024");
         JsonNode change = shell.json("config:set max.connections.per.ip=999");
         shell.json("plugin:try " + GregorProcess.DISTRIBUTION.toRealPath().resolve("examples/example-echo.jar"));
         shell.json("listener:add JSON 127.0.0.1:0 --protocol PLAINTEXT");
@@ -81,8 +83,11 @@ class ShellJsonIT {
                         "listener:set JSON max.connections=9 --dry-run",
                         "plugin:show io.gregor.example-echo",
                         "processors:set 5 --stepwise --dry-run",
+                        "quota:set --client json producer_byte_rate=1 --dry-run",
+                        "quota:unset --client json --dry-run",
                         "replica:show json-0",
                         "topic:create other --dry-run",
+                        "topic:delete json --dry-run",
                         "topic:partitions json",
                         "topic:read json",
                         "topic:search json",
@@ -107,6 +112,7 @@ class ShellJsonIT {
         } finally {
             shell.json("plugin:remove io.gregor.example-echo");
             shell.json("listener:remove JSON");
+            shell.json("quota:unset --client json");
         }
     }
 

@@ -1,0 +1,26 @@
+package io.gregor.shell.internal.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class NoDeleteRulesTest {
+    private final NoDeleteRules rules = new NoDeleteRules(Map.of(
+            "guardrails.rule.watched", json("{'check':'no-delete'}"),
+            "guardrails.rule.durable", json("{'check':'acks-all','mode':'refuse'}"),
+            "guardrails.v2.kept",
+                    json("{'check':'no-delete','mode':'refuse','except':['User:ops'],'except-topic':['*-test']}")));
+
+    @Test
+    void onlyAnEnforcedRuleThatSelectsTheCallerAndTheTopicRefuses() {
+        assertThat(rules.refusing("", "shell", "orders")).contains("kept");
+        assertThat(rules.refusing("User:alice", "console", "orders")).contains("kept");
+        assertThat(rules.refusing("User:ops", "console", "orders")).isEmpty();
+        assertThat(rules.refusing("", "shell", "orders-test")).isEmpty();
+    }
+
+    private static String json(String text) {
+        return text.replace("'", "\"");
+    }
+}
