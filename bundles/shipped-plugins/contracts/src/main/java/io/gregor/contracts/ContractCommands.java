@@ -90,6 +90,8 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.ENVELOPE,
                 ContractOptions.AVRO,
                 ContractOptions.PROTOBUF,
+                ContractOptions.SCHEMA,
+                ContractOptions.FORMAT,
                 ContractOptions.MESSAGE,
                 ContractOptions.KEY,
                 "[--dead-letter-topic NAME]: the topic for bad records, which is created if it is missing;"
@@ -279,6 +281,8 @@ public final class ContractCommands implements CommandProvider {
                 ContractOptions.ENVELOPE,
                 ContractOptions.AVRO,
                 ContractOptions.PROTOBUF,
+                ContractOptions.SCHEMA,
+                ContractOptions.FORMAT,
                 ContractOptions.MESSAGE,
                 ContractOptions.KEY,
                 "[--last N]: only the last N offsets of each partition"

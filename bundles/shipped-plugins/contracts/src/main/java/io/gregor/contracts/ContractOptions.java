@@ -26,6 +26,8 @@ final class ContractOptions {
             + " --json-schema describes its payload";
     static final String AVRO = "[--avro FILE]: an Avro schema, for values without a schema id";
     static final String PROTOBUF = "[--protobuf FILE]: a Protobuf schema, for values without a schema id";
+    static final String SCHEMA = "[--schema TEXT]: the schema itself instead of a file; it cannot import files";
+    static final String FORMAT = "[--format FORMAT]: the language of --schema: json, avro, protobuf or json-envelope";
     static final String MESSAGE =
             "[--message NAME]: the Protobuf message; default: the first of a file, or any of a subject";
     static final String SUBJECT =
@@ -38,6 +40,9 @@ final class ContractOptions {
     private static final String NONE = "none";
     private static final Map<String, Layout.Kind> FILES =
             Map.of("--json-schema", Layout.Kind.JSON, "--avro", Layout.Kind.AVRO, "--protobuf", Layout.Kind.PROTOBUF);
+
+    private static final List<Layout.Kind> FORMATS =
+            List.of(Layout.Kind.JSON, Layout.Kind.AVRO, Layout.Kind.PROTOBUF, Layout.Kind.JSON_ENVELOPE);
 
     private ContractOptions() {}
 
@@ -67,7 +72,7 @@ final class ContractOptions {
     }
 
     private static List<String> sources(CommandCall call) {
-        return Stream.concat(FILES.keySet().stream(), Stream.of("--subject"))
+        return Stream.concat(FILES.keySet().stream(), Stream.of("--subject", "--schema"))
                 .filter(call::has)
                 .sorted()
                 .toList();
@@ -83,6 +88,9 @@ final class ContractOptions {
             throw new IllegalArgumentException(
                     "--envelope goes with --json-schema or alone, because an envelope is JSON");
         }
+        if (call.has("--schema") || call.has("--format")) {
+            return Optional.of(compiled(pasted(call), "the schema", typed));
+        }
         if (call.has("--subject")) {
             List<String> subjects = call.options("--subject");
             return Optional.of(subjects.equals(List.of(NONE)) ? Layout.DETECTED : Layout.ofSubjects(subjects));
@@ -94,16 +102,35 @@ final class ContractOptions {
         Layout.Kind kind =
                 call.has("--envelope") ? Layout.Kind.JSON_ENVELOPE : requireNonNull(FILES.get(sources.get(0)));
         Layout layout = SchemaFiles.read(file, kind, call.option("--message").orElse(""));
+        return Optional.of(compiled(layout, "file=" + file, typed));
+    }
+
+    /** Any user may give a text, so the files that it names are not looked for. */
+    private static Layout pasted(CommandCall call) {
+        String text = call.option("--schema")
+                .filter(given -> !given.isBlank())
+                .orElseThrow(() -> new IllegalArgumentException("--schema must have the text of a schema"));
+        String format = call.option("--format").orElse("");
+        Layout.Kind kind = FORMATS.stream()
+                .filter(one -> LayoutKeys.word(one).equals(format))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("--schema needs --format, which must be one of "
+                        + FORMATS.stream().map(LayoutKeys::word).toList()));
+        return new Layout(
+                kind, text, Map.of(), List.of(), call.option("--message").orElse(""));
+    }
+
+    private static Layout compiled(Layout layout, String origin, TypedRecords typed) {
         try {
             typed.compile(Reading.of(Layout.DETECTED, layout));
         } catch (IllegalArgumentException wrong) {
             throw new IllegalArgumentException(
-                    "file=" + file + " "
+                    origin + " "
                             + String.valueOf(wrong.getMessage())
                                     .replaceFirst("^the schema of the value is wrong: ", ""),
                     wrong);
         }
-        return Optional.of(layout);
+        return layout;
     }
 
     /** The contract after the changes. */

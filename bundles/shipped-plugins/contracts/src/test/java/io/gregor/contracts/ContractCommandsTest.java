@@ -62,6 +62,9 @@ class ContractCommandsTest extends ContractsFixture {
     @CsvSource({
         "--avro=a,--subject=b,exclude each other",
         "--envelope,--subject=b,an envelope is JSON",
+        "--schema={},--avro=a,exclude each other",
+        "--schema={},--format=xml,needs --format",
+        "--format=json,--rule=true,must have the text",
         "--rule=none,--key,a contract needs",
         "--rule=true,--last=few,must be a number"
     })
@@ -88,6 +91,35 @@ class ContractCommandsTest extends ContractsFixture {
         commands.unset(owner);
         assertThat(owner.changed()).containsOnlyKeys(settings.keySet());
         assertThat(owner.changed().values()).containsOnlyNulls();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "json|{\"required\":[\"id\"]}",
+                "avro|\"long\"",
+                "protobuf|syntax = \"proto3\"; message A { int32 id = 1; }"
+            })
+    void schemaIsTakenAsText(String format, String schema) throws Exception {
+        set(HERE, "--format=" + format, "--schema=" + schema);
+
+        assertThat(settings).containsEntry("filter.contracts.value.schema", schema);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "json|{\"$ref\":\"%s/address.json\"}",
+                "json|{\"$ref\":\"file://%s/address.json\"}",
+                "protobuf|syntax = \"proto3\"; import \"%s/billing/line.proto\"; message A { billing.Line line = 1; }"
+            })
+    void schemaAsTextImportsNoFile(String format, String schema) {
+        Path folder = Path.of("src/test/resources/formats").toAbsolutePath();
+
+        assertThatThrownBy(() -> set(folder, "--format=" + format, "--schema=" + schema.formatted(folder)))
+                .hasMessageStartingWith("the schema ");
     }
 
     private Admin admin() {
