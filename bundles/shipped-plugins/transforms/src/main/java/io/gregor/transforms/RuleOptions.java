@@ -75,8 +75,12 @@ final class RuleOptions {
     }
 
     private RuleJson withCommon(RuleJson before) {
+        List<String> emptied = Transform.SELECTORS.stream()
+                .filter(name -> call.options("--" + name).equals(List.of("none")))
+                .toList();
         return before.withOptions(call, List.of("mask", "with", "hide", "mode"))
                 .withOptions(call, Transform.SELECTORS)
+                .without(emptied)
                 .with("connect", connect);
     }
 

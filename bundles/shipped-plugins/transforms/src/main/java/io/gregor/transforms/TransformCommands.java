@@ -87,8 +87,8 @@ public final class TransformCommands implements CommandProvider {
                 "[--connect KEY=VALUE]...: a setting of transforms, predicates or converters, as in Kafka Connect",
                 "[--connect-file FILE]: takes those settings from a connector's properties or JSON",
                 "[--on WHEN]: read or write; default: read",
-                "[--principal PRINCIPAL]...: only for these principals; each name may end in *",
-                "[--except PRINCIPAL]...: exempts these principals",
+                "[--principal PRINCIPAL]...: only for these principals; each name may end in *; --principal none deletes the list",
+                "[--except PRINCIPAL]...: exempts these principals; --except none deletes the list",
                 "[--mode MODE]: observe or apply; default: apply",
                 "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka",
                 "[--dry-run]: only tries the rule, and shows records before and after"

@@ -52,6 +52,14 @@ class RuleChangeTest extends TransformsFixture {
     }
 
     @Test
+    void noneDeletesAListOfPrincipals() throws Exception {
+        set("cards", "--mask=card", "--principal=User:alice", "--except=User:bob");
+        set("cards", "--principal=none", "--except=none");
+
+        assertThat(read("bob", "{\"card\":\"4111\"}")).containsExactly("{\"card\":\"***\"}");
+    }
+
+    @Test
     void trialCountsAndShowsRecordsOnlyInADryRun() throws InterruptedException {
         stored.addAll(List.of("{\"card\":1}", "{\"other\":1}"));
 
