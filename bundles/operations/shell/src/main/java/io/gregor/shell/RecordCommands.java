@@ -63,7 +63,7 @@ public final class RecordCommands implements CommandSet {
     private final Semaphore searches = new Semaphore(MOST_SEARCHES);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile io.gregor.api.cluster.@Nullable Topics readers;
+    volatile io.gregor.api.cluster.@Nullable Topics pluginTopics;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<RecordDecoder> decoders = List.of();
@@ -91,10 +91,18 @@ public final class RecordCommands implements CommandSet {
                 + " or, without a key, any that has a leader"
     })
     @JsonNames("topic partition offset message")
-    public Details write(ParsedArguments words) {
+    public Details write(CommandSession session, ParsedArguments words) {
+        Caller caller = Caller.of(session);
+        caller.require(AclOperation.WRITE, ResourceType.TOPIC, words.word(0));
         RecordWriter.Content content =
                 new RecordWriter.Content(words.value("--key"), words.word(1), words.pairs(words.values("--header")));
         OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
+        RequestContext user = caller.context().orElse(null);
+        if (user != null) {
+            var topics = LateServices.require(pluginTopics, "topics cannot be written yet");
+            return RecordWriter.writeAs(
+                    user, topics, Topics.find(cluster.image(), words.word(0), partition), partition, content);
+        }
         return cluster.with(calls -> new RecordWriter(calls).write(words.word(0), partition, content));
     }
 
@@ -216,7 +224,7 @@ public final class RecordCommands implements CommandSet {
     private @Nullable RequestContext reader(Caller caller, String topic) {
         caller.require(AclOperation.READ, ResourceType.TOPIC, topic);
         try {
-            caller.context().ifPresent(user -> LateServices.require(readers, "topics cannot be read yet")
+            caller.context().ifPresent(user -> LateServices.require(pluginTopics, "topics cannot be read yet")
                     .checkRead(user, topic));
         } catch (ApiException guarded) {
             throw new IllegalArgumentException(guarded.getMessage(), guarded);

@@ -1,5 +1,6 @@
 package io.gregor.shell;
 
+import io.gregor.internal.dispatch.TopicGuards;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
@@ -18,18 +19,25 @@ import java.util.TreeMap;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about the topics of the whole cluster. Immutable. */
+/** Commands about the topics of the whole cluster. Shared: any thread. */
 @Component
 public final class TopicCommands implements CommandSet {
     private final ClusterAccess cluster;
     private final TopicChanges changes;
     private final TopicDeletions deletions;
     private final int nodeId;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<TopicGuards> guards = List.of();
 
     /** Called by Declarative Services. */
     @Activate
@@ -70,7 +78,8 @@ public final class TopicCommands implements CommandSet {
         "[--dry-run]: validates the topic without creating it"
     })
     @JsonNames("topic partitions replicationFactor dryRun message")
-    public Details create(ParsedArguments words) {
+    public Details create(CommandSession session, ParsedArguments words) {
+        requireMayCreate(Caller.of(session), words.word(0));
         Topics.Wanted wanted = new Topics.Wanted(
                 words.word(0),
                 words.number("--partitions", 1, Integer.MAX_VALUE).orElse(-1),
@@ -79,6 +88,22 @@ public final class TopicCommands implements CommandSet {
         Details created = cluster.with(calls -> new Topics(calls).create(nodeId, wanted, words.has("--dry-run")));
         cluster.await(image -> words.has("--dry-run") || image.topics().getTopic(wanted.name()) != null);
         return created;
+    }
+
+    /** The request goes out as the broker's, so a filter that must judge this user would not see them. */
+    private void requireMayCreate(Caller caller, String topic) {
+        if (!caller.may(AclOperation.CREATE, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
+            caller.require(AclOperation.CREATE, ResourceType.TOPIC, topic);
+        }
+        for (TopicGuards guard : guards) {
+            caller.context()
+                    .flatMap(user -> guard.requestFilter(user.principal, ApiKeys.CREATE_TOPICS, topic))
+                    .ifPresent(filter -> {
+                        throw new IllegalArgumentException(
+                                "filter=" + filter
+                                        + " guards the creation of topics, and cannot judge a user of the console; use an Admin client");
+                    });
+        }
     }
 
     @Command(
@@ -97,13 +122,18 @@ public final class TopicCommands implements CommandSet {
         return deletions.delete(Caller.of(session), words);
     }
 
-    @Command(name = "topic:partitions", example = "topic:partitions orders")
+    @Command(
+            name = "topic:partitions",
+            example = "topic:partitions orders",
+            details =
+                    "The size is that of the log on the leader's disk. A user of the console sees it with DESCRIBE on the cluster.")
     @Descriptor("lists a topic's partitions with their leader, replicas, ISR, first offset and end offset")
     @Arguments("TOPIC: a topic that exists")
-    @JsonNames("partition leader replicas isr firstOffset endOffset")
+    @JsonNames("partition leader replicas isr firstOffset endOffset sizeBytes")
     public Table partitions(CommandSession session, ParsedArguments words) {
         Caller.of(session).require(AclOperation.DESCRIBE, ResourceType.TOPIC, words.word(0));
-        return cluster.with(calls -> new Topics(calls).describe(words.word(0)));
+        boolean seesSizes = Caller.of(session).may(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+        return cluster.with(calls -> new Topics(calls).describe(words.word(0), seesSizes));
     }
 
     @Command(

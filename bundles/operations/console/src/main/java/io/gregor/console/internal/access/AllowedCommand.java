@@ -86,6 +86,8 @@ public record AllowedCommand(String name, Need need, boolean isChange, List<Stri
             change("processors:set", ALTER_CONFIGS, "Set the number of network threads", DRY_RUN),
             change("handlers:threads", ALTER_CONFIGS, "Set the number of handler threads", DRY_RUN),
             change("change:undo", ALTER_CONFIGS, "Undo a change", DRY_RUN, FORCE),
+            change("topic:create", Need.NAMED, "Create a topic", DRY_RUN, "--partitions", "--replication-factor"),
+            change("topic:write", Need.NAMED, "Write a record as the user", "--key", "--header", "--partition"),
             change("topic:set", Need.NAMED, "Set values of a topic", DRY_RUN),
             change("topic:unset", Need.NAMED, "Delete values of a topic", DRY_RUN),
             change("topic:delete", Need.NAMED, "Delete a topic", DRY_RUN, "--yes", FORCE),

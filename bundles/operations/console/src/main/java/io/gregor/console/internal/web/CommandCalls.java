@@ -107,7 +107,8 @@ final class CommandCalls {
                     command.name() + " takes no arguments from a user under ACLs, because a filter would reveal hidden"
                             + " cells: filter its result");
         }
-        if (command.isChange()) {
+        // The words of a record are no settings, whatever they look like.
+        if (command.isChange() && !command.name().equals("topic:write")) {
             OwnersSettings.firstIn(arguments).ifPresent(key -> require(rights, Need.OWNER, "key=" + key));
         }
     }

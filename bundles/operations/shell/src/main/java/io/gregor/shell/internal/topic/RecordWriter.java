@@ -3,9 +3,12 @@ package io.gregor.shell.internal.topic;
 import io.gregor.shell.internal.output.Details;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -18,6 +21,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.image.TopicImage;
 
@@ -55,11 +59,39 @@ public record RecordWriter(BrokerCalls calls) {
                 result.errorCode(),
                 result.errorMessage(),
                 "partition=" + name + "-" + partition + " has not acknowledged the record");
-        return Details.message(
-                        "topic=" + name + " partition=" + partition + " offset=" + result.baseOffset() + " written")
-                .with("topic", name)
+        return written(name, partition, result.baseOffset());
+    }
+
+    /** Writes for a user of the cluster, whom the topic's filters then see instead of the broker. */
+    public static Details writeAs(
+            RequestContext user,
+            io.gregor.api.cluster.Topics topics,
+            TopicImage topic,
+            OptionalInt chosen,
+            Content content) {
+        int partition = chosen.orElseGet(() -> partition(topic, content.key()));
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                topic.name(), partition, content.key().map(Utils::utf8).orElse(null), Utils.utf8(content.value()));
+        content.headers().forEach((key, value) -> record.headers().add(key, Utils.utf8(value)));
+        try {
+            return written(
+                    topic.name(),
+                    partition,
+                    topics.append(user, record).toCompletableFuture().join().offset());
+        } catch (CompletionException failed) {
+            throw new IllegalArgumentException(
+                    "partition=" + topic.name() + "-" + partition + " has not acknowledged the record: "
+                            + Objects.requireNonNullElse(failed.getCause(), failed)
+                                    .getMessage(),
+                    failed);
+        }
+    }
+
+    private static Details written(String topic, int partition, long offset) {
+        return Details.message("topic=" + topic + " partition=" + partition + " offset=" + offset + " written")
+                .with("topic", topic)
                 .with("partition", partition)
-                .with("offset", result.baseOffset());
+                .with("offset", offset);
     }
 
     private static int partition(TopicImage topic, Optional<String> key) {

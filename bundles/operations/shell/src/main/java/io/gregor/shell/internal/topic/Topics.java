@@ -65,12 +65,20 @@ public record Topics(BrokerCalls calls) {
     }
 
     /** A row for each partition. */
-    public Table describe(String name) {
+    public Table describe(String name, boolean withSizes) {
         TopicImage topic = find(calls.image(), name, OptionalInt.empty());
         Map<TopicPartition, Long> first = Offsets.first(calls, partitions(topic));
         Map<TopicPartition, Long> end = Offsets.end(calls, partitions(topic));
-        Table table = new Table("PART=partition", "LEADER", "REPLICAS", "ISR", "FIRST=firstOffset", "END=endOffset")
-                .alignRight("FIRST", "END");
+        Map<Integer, Long> sizes = withSizes ? LogSizes.onLeaders(calls, topic) : Map.of();
+        Table table = new Table(
+                        "PART=partition",
+                        "LEADER",
+                        "REPLICAS",
+                        "ISR",
+                        "FIRST=firstOffset",
+                        "END=endOffset",
+                        "BYTES=sizeBytes")
+                .alignRight("FIRST", "END", "BYTES");
         new TreeMap<>(topic.partitions())
                 .forEach((index, state) -> table.add(
                         index,
@@ -78,7 +86,8 @@ public record Topics(BrokerCalls calls) {
                         Cell.list(IntStream.of(state.replicas).boxed().toList()),
                         Cell.list(IntStream.of(state.isr).boxed().toList()),
                         first.get(new TopicPartition(name, index)),
-                        end.get(new TopicPartition(name, index))));
+                        end.get(new TopicPartition(name, index)),
+                        sizes.get(index)));
         return calls.withNotes(table);
     }
 
