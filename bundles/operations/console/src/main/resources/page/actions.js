@@ -4,11 +4,11 @@ import {commandButton} from './command.js';
 
 const threads = value => [{name: 'n', label: 'Threads', value}];
 
-export const networkThreads = (label, value) => commandButton(label, {
-  title: 'Set the network threads',
-  about: 'For each listener; at most half or twice as many as now. Connections move to the new threads, and none is closed.',
+export const networkThreads = (label, value, listener) => commandButton(label, {
+  title: `Set the network threads of ${listener ?? 'each listener that has no number of its own'}`,
+  about: 'At most half or twice as many as now. Connections move to the new threads, and none is closed.',
   fields: threads(value),
-  words: ({n}) => ['processors:set', n],
+  words: ({n}) => ['processors:set', n, ...(listener ? [listener] : [])],
 });
 
 export const handlerThreads = (label, value) => commandButton(label, {

@@ -2,10 +2,12 @@
 
 import {logIn, logOut, request, resume, session} from './api.js';
 import {h} from './dom.js';
+import access from './pages/access.js';
 import changes from './pages/changes.js';
 import cluster from './pages/cluster.js';
 import connections from './pages/connections.js';
 import groups from './pages/groups.js';
+import listeners from './pages/listeners.js';
 import login from './pages/login.js';
 import plugins from './pages/plugins.js';
 import requests from './pages/requests.js';
@@ -13,7 +15,7 @@ import topics from './pages/topics.js';
 import {badge} from './parts.js';
 import {View} from './view.js';
 
-const PAGES = new Map(Object.entries({requests, connections, changes, plugins, cluster, topics, groups}));
+const PAGES = new Map(Object.entries({requests, listeners, connections, topics, groups, cluster, access, plugins, changes}));
 const STATUS_MS = 10_000;
 const THEME = 'gregor.theme';
 
@@ -26,8 +28,8 @@ let problem;
 const capital = name => name[0].toUpperCase() + name.slice(1);
 
 function place() {
-  const [name, detail] = location.hash.slice(1).split('/');
-  return PAGES.has(name) ? {name, detail: detail && new URLSearchParams('=' + detail).get('')} : {name: 'requests'};
+  const [name, detail, part] = location.hash.slice(1).split('/');
+  return PAGES.has(name) ? {name, detail: detail && new URLSearchParams('=' + detail).get(''), part} : {name: 'requests'};
 }
 
 async function enter(proof) {
@@ -44,12 +46,12 @@ function route() {
 }
 
 function show() {
-  const {name, detail} = place();
+  const {name, detail, part} = place();
   view?.close();
   document.getElementById('command').close();
   main.replaceChildren();
   view = new View(main);
-  if (session) PAGES.get(name)(view, detail);
+  if (session) PAGES.get(name)(view, detail, part);
   else login(view, {status, problem: () => problem, submit: enter});
   document.title = session ? `${capital(name)} · node ${session.nodeId} · Gregor` : 'Gregor';
   header.redraw();

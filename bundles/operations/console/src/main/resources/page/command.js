@@ -2,68 +2,85 @@
 
 import {change, may} from './api.js';
 import {h, render} from './dom.js';
+import {firstValues, inputs, valuesOf} from './fields.js';
 import {commandLine} from './format.js';
 import {differences} from './parts.js';
 
+const dialog = document.getElementById('command');
+
 /**
- * A button for a command, or nothing if the user may not run it.
+ * A button for a command, or nothing if the user may not run it. The form has:
  *
- * title: of the form. fields: its inputs, {name, label, value, example, choices, optional}.
- * words: the command, or a function from the values of the fields to it. dryRun: false if it has no --dry-run.
- * draw: shows a result that is more than a message.
+ * title, about: its texts. fields: its inputs, see fields.js. words: the command, or a function from the values of the fields
+ * to it. changes: a function from those values to what they change, as {key, before, after}. dryRun: false if the command has
+ * no --dry-run. confirm: a text that the user must type before applying. draw: shows a result that is more than a message.
+ * next: the address to go to after it was applied.
  */
-export function commandButton(label, {title = label, about, fields = [], words, dryRun = true, danger, draw}) {
-  const wordsOf = typeof words === 'function' ? words : () => words;
-  const example = wordsOf(Object.fromEntries(fields.map(field => [field.name, placeholder(field)])));
-  return may(example[0]) && h('button',
-    {class: danger && 'danger', title: commandLine(example), onclick: () => open({title, about, fields, wordsOf, dryRun, danger, draw})},
-    label);
+export function commandButton(label, form) {
+  const {fields = [], words, danger} = form;
+  const example = wordsOf(words, valuesOf(fields, firstValues(fields)));
+  return may(example[0]) && h('button', {class: danger && 'danger', title: commandLine(example), onclick: () => open({title: label, ...form})}, label);
 }
 
-const placeholder = field => String(field.value ?? field.choices?.[0] ?? (field.optional ? '' : field.name.toUpperCase()));
+/** A button whose form begins with what is set. `load` asks the node at the click, so that an edit does not bring old values back. */
+export const editButton = (label, command, load) => may(command) && h('button', {
+  title: command,
+  onclick: () => load().then(open, error => show(h('form', heading(label), h('p.problem', error.message), h('div.tools', closeButton())))),
+}, label);
 
-const input = field => h('label', h('span', field.label), field.choices
-  ? h('select', {name: field.name}, field.choices.map(choice => h('option', choice)))
-  : h('input', {name: field.name, value: field.value, placeholder: field.example, required: !field.optional, spellcheck: 'false'}));
+const wordsOf = (words, values) => (typeof words === 'function' ? words(values) : words);
+const heading = title => h('h2', {id: 'command-title'}, title);
+const closeButton = () => h('button', {type: 'button', onclick: () => dialog.close()}, 'Close');
 
-function open({title, about, fields, wordsOf, dryRun, danger, draw}) {
-  const dialog = document.getElementById('command');
+function show(form) {
+  dialog.replaceChildren(form);
+  dialog.showModal();
+}
+
+function open({title, about, fields: own = [], words, changes, dryRun = true, danger, confirm, draw, next}) {
+  const fields = confirm ? [...own, {name: 'confirmed', label: 'Confirm', help: `Type ${confirm} to apply.`, optional: true}] : own;
   const form = h('form', {autocomplete: 'off'});
-  let outcome = {};
-  const words = () => wordsOf(Object.fromEntries(fields.map(field =>
-    [field.name, form.elements[field.name]?.value.trim() || placeholder(field)])));
-  const show = next => {
-    outcome = next;
+  const typed = firstValues(fields);
+  let outcome;
+  const redraw = newOutcome => {
+    outcome = newOutcome;
+    const values = valuesOf(fields, typed);
     const isOver = outcome.running || outcome.applied;
     render(form,
-      h('h2', {id: 'command-title'}, title),
+      heading(title),
       about && h('p.note', about),
-      fields.map(input),
-      h('pre.shell', 'gregor shell ' + commandLine(words())),
-      h('div.outcome', {role: 'status'}, report(outcome, draw)),
+      h('div.fields', inputs(fields, typed)),
+      changes && differences(changes(values)),
+      h('pre.shell', 'gregor shell ' + commandLine(wordsOf(words, values))),
+      h('div.outcome', {role: 'status'}, report(outcome, draw), outcome.notes?.map(note => h('p.note', note))),
       h('div.tools',
         dryRun && h('button', {value: 'dry', disabled: isOver}, 'Dry run'),
-        h('button.primary', {class: danger && 'danger', disabled: isOver}, 'Apply'),
-        h('button', {type: 'button', onclick: () => dialog.close()}, 'Close')));
+        h('button.primary', {class: danger && 'danger', disabled: isOver || values.confirmed !== confirm}, 'Apply'),
+        closeButton()));
   };
-  form.oninput = () => show(outcome.running ? outcome : {});
+  form.oninput = () => redraw(outcome.running ? outcome : {});
   form.onsubmit = async event => {
     event.preventDefault();
     const isDry = event.submitter.value === 'dry';
-    const running = change(isDry ? [...words(), '--dry-run'] : words());
-    show({running: true});
-    show(await running.then(reply => ({...reply, applied: !isDry}), error => ({error: error.message})));
+    const running = change([...wordsOf(words, valuesOf(fields, typed)), ...(isDry ? ['--dry-run'] : [])]);
+    redraw({running: true});
+    redraw(await running.then(reply => ({...reply, applied: !isDry}), error => ({error: error.message})));
     (outcome.applied ? form.querySelector('[type=button]') : event.submitter).focus();
-    if (!isDry) dispatchEvent(new Event('changed'));
+    form.querySelector('.outcome').scrollIntoView();
+    if (outcome.applied && next && form.checkVisibility()) dialog.addEventListener('close', () => (location.hash = next), {once: true});
+    else if (!isDry) dispatchEvent(new Event('changed'));
   };
-  show({});
-  dialog.replaceChildren(form);
-  dialog.showModal();
+  redraw({});
+  show(form);
 }
 
 function report({running, error, result}, draw) {
   if (running) return h('p.note', 'Running… It goes on if you close this.');
   if (error) return h('p.problem', error);
-  if (result && draw && String(Object.keys(result)) !== 'message') return draw(result);
-  return result && [result.changes?.length > 0 && differences(result.changes), h('p.done', result.message)];
+  if (result && draw) return draw(result);
+  return result && [
+    result.changes?.length > 0 && differences(result.changes),
+    h('p.done', result.message),
+    result.warnings?.map(warning => h('p.problem.warn', warning)),
+  ];
 }

@@ -2,6 +2,7 @@
 
 import {h, svg} from './dom.js';
 import * as format from './format.js';
+import {isTopicId} from './journal.js';
 import {empty} from './parts.js';
 
 const WIDTH = 600;
@@ -12,6 +13,9 @@ const LONGEST_MS = 600_000;
 /** A point that spans more than this is a mean over a time without readings, and is drawn flat. */
 const PAUSE_MS = 8000;
 
+/** How much of a curve's width the label of a mark needs. */
+const MARK_SHARE = 0.08;
+
 export const CURVES = {
   requests: {title: 'Requests', show: format.rate, least: 1, lines: {requestsPerS: ''}},
   bytes: {title: 'Traffic', show: format.byteRate, least: 1000, lines: {bytesInPerS: 'in', bytesOutPerS: 'out'}},
@@ -19,6 +23,11 @@ export const CURVES = {
   time: {title: 'Mean time', show: format.ms, least: 0.1, lines: {queueMs: 'queue', localMs: 'handler'}},
   connections: {title: 'Connections', show: format.count, least: 5, lines: {connections: 'open', closed: 'closed'}},
 };
+
+/** Adds a point to a history that the page keeps itself, and drops those that are too old to be drawn. */
+export function addPoint(history, point) {
+  history.points = [...history.points.filter(one => one.toMs > point.toMs - LONGEST_MS), point];
+}
 
 /** Returns a function that draws these curves. The pointer picks one moment in all of them. */
 export function curves(view, kinds) {
@@ -44,7 +53,7 @@ export function curves(view, kinds) {
           svg('svg', {viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true'},
             fields.map((field, i) => line(points, one => one[field] / top, shareOf, i))),
           h('span.top', kind.show(top)),
-          marks.toReversed().map(one => mark(one, shareOf(one.timeMs))),
+          bunches(marks, spanMs * MARK_SHARE).map(bunch => mark(bunch, shareOf(bunch[0].timeMs))),
           pointed !== undefined && h('span.pointer', {style: {left: `${pointed * 100}%`}})),
         h('div.axis', h('span', format.clock(toMs - spanMs)), h('span', format.clock(picked.toMs))));
     }));
@@ -73,8 +82,20 @@ function line(points, shareOfTop, shareOf, number) {
     svg('polyline', {points: corners.join(' ')}));
 }
 
-function mark(change, share) {
-  const values = change.changes.map(one => `${one.key}: ${one.before ?? 'unset'} → ${one.after ?? 'unset'}`);
-  const title = [`change ${change.id} by ${change.who || 'the node'} at ${format.clock(change.timeMs)}`, ...values].join('\n');
-  return h('span.mark', {'data-key': change.id, title, style: {left: `${share * 100}%`}}, h('b', change.id));
+/** Changes that lie too close for a label each share the mark of the first. */
+function bunches(changes, gapMs) {
+  const all = [];
+  for (const change of changes.toReversed()) {
+    if (all.length && change.timeMs - all.at(-1)[0].timeMs < gapMs) all.at(-1).push(change);
+    else all.push([change]);
+  }
+  return all;
+}
+
+function mark(bunch, share) {
+  const title = bunch.flatMap(change => [
+    `change ${change.id} by ${change.who || 'the node'} at ${format.clock(change.timeMs)}`,
+    ...change.changes.filter(one => !isTopicId(one)).map(one => `${one.key}: ${one.before ?? 'unset'} → ${one.after ?? 'unset'}`),
+  ]).join('\n');
+  return h('span.mark', {'data-key': bunch[0].id, title, style: {left: `${share * 100}%`}}, h('b', bunch[0].id, bunch.length > 1 && '+'));
 }

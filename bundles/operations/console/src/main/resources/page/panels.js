@@ -2,35 +2,58 @@
 
 import {refresh, read} from './api.js';
 import {commandButton} from './command.js';
-import {curves} from './curves.js';
+import {addPoint, curves} from './curves.js';
 import {h} from './dom.js';
+import {option} from './fields.js';
 import * as format from './format.js';
-import {bar, panel, table} from './parts.js';
+import {bar, clientLink, link, panel, table} from './parts.js';
+import {details, isTable, outcome, text, titleOf} from './results.js';
 
 const LIST_MS = 3000;
 const PANEL_MS = 2000;
-const HISTORY_MS = 600_000;
+const PAGE_ROWS = 15;
 
-/** Returns a function that draws the panels that the user may see, as plugins come, change and go. */
-export function pluginPanels(view) {
+/** A topic's page has forms for these that begin with what is set. An empty one would invite replacing it unseen. */
+const EDITED_AT_TOPIC = ['contract:list', 'transform:list'];
+
+export const scopeOf = ({command}) => command.split(':')[0];
+
+export const isOfClients = one => scopeOf(one) === 'client';
+
+const changesTopics = ({buttons}) => buttons.length > 0 && buttons.every(one => one.arguments[0]?.startsWith('TOPIC:'));
+
+/** The panels of a scope are about topics if one of them has only buttons that take a topic. */
+export const isOfTopics = (one, all) =>
+  !EDITED_AT_TOPIC.includes(one.command) && all.some(other => scopeOf(other) === scopeOf(one) && changesTopics(other));
+
+/**
+ * Returns a function that draws the wanted panels that the user may see, as plugins come, change and go. With a topic, they
+ * have only its rows.
+ */
+export function pluginPanels(view, isWanted, topic) {
+  const list = {};
   let shown = new Map();
-  view.poll({}, LIST_MS, async () => {
+  view.poll(list, LIST_MS, async () => {
     const before = shown;
     const {panels} = await refresh();
-    shown = new Map(panels.toSorted(inOrder).map(one => [JSON.stringify(one), before.get(JSON.stringify(one)) ?? open(view, one)]));
+    shown = new Map(panels.filter(one => isWanted(one, panels)).sort(inOrder)
+      .map(one => [JSON.stringify(one), before.get(JSON.stringify(one)) ?? open(view, one, topic)]));
     before.forEach(({source}, key) => (source.isEnded = !shown.has(key)));
   });
-  return () => [...shown.values()].map(one => one.draw());
+  return () => [list.error && h('p.problem', {'data-key': 'panels'}, list.error), [...shown.values()].map(one => one.draw())];
 }
 
 /** A plugin's panels stay together, and those with curves come first. */
-const inOrder = (a, b) => a.command.split(':')[0].localeCompare(b.command.split(':')[0]) || b.rates.length - a.rates.length;
+export const inOrder = (a, b) => scopeOf(a).localeCompare(scopeOf(b)) || b.rates.length - a.rates.length;
 
-function open(view, {command, title, bars, rates, buttons}) {
+const rowsOf = (topic, rows) => rows.filter(row => row.topic === topic).map(({topic: same, ...others}) => others);
+
+function open(view, {command, title, bars, rates, buttons}, topic) {
   const source = {words: [command]};
   const history = {points: []};
   view.poll(source, PANEL_MS, async () => {
     const reply = await read(source.words);
+    if (topic && Array.isArray(reply.result)) reply.result = rowsOf(topic, reply.result);
     measure(history, rates, reply.result);
     return reply;
   });
@@ -46,40 +69,28 @@ function open(view, {command, title, bars, rates, buttons}) {
   const content = result => h('div.provided',
     rates.length > 0 && drawRates(history),
     Array.isArray(result) ? h('div', drawRows('', result)) : details(Object.entries(result), drawRows));
-  return {source, draw: () => h('div', {'data-key': command}, panel(title, source, content, buttons.map(button)))};
+  const tools = () => EDITED_AT_TOPIC.includes(command)
+    ? h('a.name', {href: '#topics'}, 'Set them on a topic’s page')
+    : buttons.map(one => button(one, topic));
+  return {source, draw: () => h('div', {'data-key': command}, panel(title, source, content, tools()))};
 }
 
-const isTable = value => Array.isArray(value) && value[0] instanceof Object && !Array.isArray(value[0]);
-
-const details = (values, drawRows) => [
-  h('dl.figures', values.map(([name, value]) => !isTable(value) && h('div', h('dt', titleOf(name)), h('dd', text(name, value))))),
-  values.map(([name, value]) => isTable(value) && h('div', h('h3', titleOf(name)), drawRows(name, value))),
-];
+function linked(field, value) {
+  if (field === 'clientId' && typeof value === 'string') return clientLink(value);
+  return field === 'topic' && typeof value === 'string' && /^[\w.-]+$/.test(value) ? link('topics', value) : text(field, value);
+}
 
 function tableOf(view, fields, bars) {
   let most;
   const cell = field => row => bars.includes(field)
     ? h('span.scaled', text(field, row[field]), bar(Math.max(0, row[field] / most)))
-    : text(field, row[field]);
+    : linked(field, row[field]);
   const columns = fields.map(([field, number]) => ({title: titleOf(field), field, number, wrap: !number, cell: cell(field)}));
-  const draw = table(view, {columns, key: () => undefined, none: 'There is nothing to show.'});
+  const draw = table(view, {columns, key: () => undefined, none: 'There is nothing to show.', pageRows: PAGE_ROWS});
   return rows => {
     most = rows.reduce((largest, row) => Math.max(largest, ...bars.map(field => Number(row[field]) || 0)), 0);
     return draw(rows);
   };
-}
-
-/** lastSeenAtMs is "Last seen". */
-const titleOf = name => name.replace(/(?<=.)((At)?Ms|Bytes)$/, '')
-  .replace(/(?<=[a-z\d])[A-Z]/g, letter => ' ' + letter.toLowerCase())
-  .replace(/^./, letter => letter.toUpperCase());
-
-function text(name, value) {
-  if (typeof value !== 'number') return [value ?? []].flat().join(', ') || '–';
-  if (value < 0) return '-' + text(name, -value);
-  if (name.endsWith('AtMs')) return format.time(value);
-  if (name.endsWith('Ms')) return (value < 120_000 ? format.ms : format.duration)(value);
-  return (/bytes$/i.test(name) ? format.bytes : format.count)(value);
 }
 
 /** Adds a point with the growth of each sum since the last result. A sum that has fallen has not grown. */
@@ -89,36 +100,33 @@ function measure(history, rates, result) {
   const [fromMs, toMs] = [history.nowMs, Date.now()];
   if (toMs > fromMs) {
     const perS = sums.map((sum, i) => (1000 * Math.max(0, sum - history.sums[i])) / (toMs - fromMs));
-    history.points = [...history.points.filter(point => point.toMs > toMs - HISTORY_MS), {fromMs, toMs, ...perS}];
+    addPoint(history, {fromMs, toMs, ...perS});
   }
   Object.assign(history, {sums, nowMs: toMs});
 }
 
-/** A field for each argument, such as "TOPIC: meaning" or "[--mode MODE]: meaning". */
-function button({command, help, arguments: declared}) {
-  const all = declared.map(argument => {
-    const [form, example] = argument.split(/: (.*)/);
-    const name = form.match(/[\w=-]+/)[0];
-    const isOption = name.startsWith('--');
-    const choices = isOption && !form.includes(' ') ? ['no', 'yes'] : undefined;
-    return {name, label: name, example, choices, isOption, isList: form.includes('...'), optional: form.startsWith('[')};
-  });
+/** The field for an argument such as "TOPIC: meaning" or "[--mode MODE]: meaning". */
+function fieldOf(argument) {
+  const [form, help] = argument.split(/: (.*)/);
+  const name = form.match(/[\w=-]+/)[0];
+  const choices = name.startsWith('--') && !form.includes(' ') ? ['no', 'yes'] : undefined;
+  return {name, label: name, help, choices, isList: form.includes('...'), optional: form.startsWith('[')};
+}
+
+function wordsOf({name, choices}, value) {
+  if (choices) return value === 'yes' ? [name] : [];
+  return name.startsWith('--') ? option(name, value) : [value].flat().filter(Boolean);
+}
+
+function button({command, help, arguments: declared}, topic) {
+  const all = declared.map(fieldOf).map(field => (field.name === 'TOPIC' && !field.isList ? {...field, value: topic} : field));
   const fields = all.filter(field => field.name !== '--dry-run');
-  const wordsOf = ({name, choices, isOption, isList}, value) => {
-    if (choices) return value === 'yes' ? [name] : [];
-    if (isOption) return [`${name}=${value}`];
-    return isList ? value.split(/\s+/) : [value];
-  };
   return commandButton(titleOf(command.split(':')[1]), {
     title: command,
     about: help,
     fields,
-    words: values => [command, ...fields.flatMap(field => (values[field.name] ? wordsOf(field, values[field.name]) : []))],
+    words: values => [command, ...fields.flatMap(field => wordsOf(field, values[field.name]))],
     dryRun: fields.length < all.length,
-    draw: result => details(Object.entries(Array.isArray(result) ? {rows: result} : result), (name, rows) => plainTable(rows)),
+    draw: outcome,
   });
 }
-
-const plainTable = rows => h('div.scroll', h('table',
-  h('thead', h('tr', Object.keys(rows[0]).map(name => h('th', titleOf(name))))),
-  h('tbody', rows.map(row => h('tr', Object.entries(row).map(([name, value]) => h('td', {'data-title': titleOf(name)}, text(name, value))))))));

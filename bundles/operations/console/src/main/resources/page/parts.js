@@ -3,12 +3,12 @@
 import {h} from './dom.js';
 import {commandLine, count} from './format.js';
 
-const ROWS = 100;
+const PAGE_ROWS = 50;
 const TONES = {
-  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'in', 'on', 'Stable'],
-  bad: ['broken', 'failed', 'refused', 'fenced', 'unreachable', 'offline', 'under-min-isr', 'expired', 'out'],
+  good: ['open', 'running', 'live', 'online', 'ok', 'applied', 'in', 'on', 'Stable', 'rolled out', 'ALLOW'],
+  bad: ['broken', 'failed', 'refused', 'fenced', 'unreachable', 'offline', 'under-min-isr', 'expired', 'out', 'rolled back', 'DENY'],
   warn: ['draining', 'waiting', 'under-replicated', 'cordoned', 'disk-failed', 'unknown', 'leaving', 'outdated'],
-  accent: ['trial', 'reassigning'],
+  accent: ['trial', 'reassigning', 'on trial'],
 };
 
 export const badge = (text, tone = Object.keys(TONES).find(one => TONES[one].includes(text))) =>
@@ -22,6 +22,16 @@ export const empty = text => h('p.empty', text);
 
 /** Leads to the page of a topic or group. */
 export const link = (page, name) => h('a.name', {href: `#${page}/${encodeURIComponent(name)}`}, name);
+
+/** A client that has sent no id has no page. */
+export const clientLink = id => (id ? link('client', id) : '–');
+
+/** Links to the parts of a page, each given as [label, address]. */
+export const tabs = (title, links, current) => h('nav.switch', {'aria-label': title},
+  links.map(([label, href]) => h('a', {href, 'aria-current': label === current && 'true'}, label)));
+
+/** Values under their labels, each given as [label, value]. */
+export const figures = pairs => h('dl.figures', pairs.map(([label, value]) => h('div', h('dt', label), h('dd', value))));
 
 export const crumbs = (page, name) => h('h2.crumbs', h('a.name', {href: '#' + page}, `All ${page}`), ' / ', name);
 
@@ -49,18 +59,19 @@ export function panel(title, source, draw, ...tools) {
 }
 
 /**
- * Returns a function that draws rows as a table, and remembers its order. A column has a `title`, the `field` of a row
+ * Returns a function that draws rows as a table, and remembers its order and page. A column has a `title`, the `field` of a row
  * to show and sort by, and optionally `number` (a format, aligned right) or `cell` (draws it from the row).
  */
-export function table(view, {columns, key, none, sortBy, descending = false}) {
-  let limit = ROWS;
+export function table(view, {columns, key, none, sortBy, descending = false, pageRows = PAGE_ROWS}) {
+  let first = 0;
   const sort = column => {
     descending = column.field === sortBy ? !descending : Boolean(column.number);
     sortBy = column.field;
+    first = 0;
     view.redraw();
   };
-  const more = () => {
-    limit += 5 * ROWS;
+  const turn = pages => () => {
+    first += pages * pageRows;
     view.redraw();
   };
   const style = column => [column.number && 'number', column.wrap && 'wrap'].filter(Boolean).join(' ');
@@ -72,10 +83,14 @@ export function table(view, {columns, key, none, sortBy, descending = false}) {
   return rows => {
     if (!rows.length) return empty(none);
     const sorted = sortBy ? rows.toSorted((a, b) => (descending ? -1 : 1) * compare(a[sortBy], b[sortBy])) : rows;
-    const shown = sorted.slice(0, limit).map(row => h('tr', {'data-key': key(row)}, columns.map(one => cell(one, row))));
+    if (first >= rows.length) first = 0;
+    const shown = sorted.slice(first, first + pageRows).map(row => h('tr', {'data-key': key(row)}, columns.map(one => cell(one, row))));
     return [
+      rows.length > pageRows && h('div.tools.pager',
+        h('span.note', `${count(first + 1)} to ${count(first + shown.length)} of ${count(rows.length)}`),
+        h('button', {onclick: turn(-1), disabled: first === 0}, 'Previous'),
+        h('button', {onclick: turn(1), disabled: first + pageRows >= rows.length}, 'Next')),
       h('div.scroll', h('table', h('thead', h('tr', columns.map(head))), h('tbody', shown))),
-      rows.length > limit && h('p.note', `${count(limit)} of ${count(rows.length)} rows `, h('button', {onclick: more}, 'Show more')),
     ];
   };
 }
@@ -86,9 +101,13 @@ const collator = new Intl.Collator('en', {numeric: true});
 const compare = (a, b) =>
   typeof (a ?? b) === 'number' ? (a ?? -1) - (b ?? -1) : collator.compare(a ?? '', b ?? '');
 
-/** The keys of a change with their values before and after. */
+const ofText = ({before, after}) => [before === null ? h('span.note', 'unset') : h('del', before), ' → ', h('ins', after ?? 'unset')];
+
+const ofList = ({before, after}) => [
+  before.filter(one => !after.includes(one)).map(one => h('div', h('del', '− ', one))),
+  after.map(one => h('div', before.includes(one) ? `  ${one}` : h('ins', '+ ', one))),
+];
+
+/** The keys of a change with their values before and after, which are texts or lists. */
 export const differences = changes =>
-  h('dl.differences', changes.map(one => [
-    h('dt', one.key),
-    h('dd', one.before === null ? h('span.note', 'unset') : h('del', one.before), ' → ', h('ins', one.after ?? 'unset')),
-  ]));
+  h('dl.differences', changes.map(one => [h('dt', one.key), h('dd', Array.isArray(one.after) ? ofList(one) : ofText(one))]));

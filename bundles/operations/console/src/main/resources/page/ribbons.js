@@ -31,11 +31,11 @@ export function drawRibbons(picture, flow) {
   const rows = [...picture.querySelectorAll('.boxes')].map(boxOf);
   render(picture.querySelector('svg'), outward, isUpright
     ? rows.slice(1).map((row, i) => inward('row ' + i, rows[i], row, all))
-    : links(all).map(([from, to, processors]) => inward(`${from} to ${to}`, boxes.get(from), boxes.get(to), processors)));
+    : links(all, boxes.has('filters')).map(([from, to, processors]) => inward(`${from} to ${to}`, boxes.get(from), boxes.get(to), processors)));
 }
 
 /** The pairs of stations that requests may pass, each with the processors whose traffic does. */
-const links = all => [
+const links = (all, hasFilters) => [
   ...[...Map.groupBy(all, one => one.listener)].flatMap(([name, own]) => [
     ['clients', 'listener ' + name, own],
     ['listener ' + name, 'unused ' + name, own],
@@ -45,7 +45,7 @@ const links = all => [
     ['listener ' + one.listener, 'processor ' + one.id, [one]],
     ['processor ' + one.id, 'queue', [one]],
   ]),
-  ['queue', 'handlers', all],
+  ...(hasFilters ? [['queue', 'filters', all], ['filters', 'handlers', all]] : [['queue', 'handlers', all]]),
   ['handlers', 'response', all],
 ];
 

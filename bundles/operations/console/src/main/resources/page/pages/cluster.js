@@ -8,6 +8,7 @@ import {badge, bar, link, panel, table} from '../parts.js';
 
 const SOON_MS = 30 * 864e5;
 const FULL = 0.9;
+const PAGE_ROWS = 10;
 const TOP = ['--top', '200'];
 
 const partition = {title: 'Partition', field: 'topic', cell: row => `${row.topic}-${row.partition}`};
@@ -110,7 +111,7 @@ export default function cluster(view) {
   const partitions = isBroker ? view.command(['replica:list'], 30_000) : {};
   const panelOf = spec => {
     const source = view.command(spec.words, spec.everyMs);
-    const draw = table(view, spec);
+    const draw = table(view, {...spec, pageRows: PAGE_ROWS});
     return () => panel(spec.title, source, all => draw(spec.isShown ? all.filter(spec.isShown) : all));
   };
   const rows = isBroker ? [['behind'], ['moving'], ['groups', 'topics'], ['certificates', 'disks']] : [['certificates']];

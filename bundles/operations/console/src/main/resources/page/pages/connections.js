@@ -3,7 +3,8 @@
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {bytes, count, duration, plural} from '../format.js';
-import {badge, bar, panel, table} from '../parts.js';
+import {isOfClients, pluginPanels} from '../panels.js';
+import {badge, bar, clientLink, panel, table} from '../parts.js';
 
 const GROUPS = {'Client ids': 'clientId', Software: 'client', Principals: 'principal', Listeners: 'listener'};
 const LARGEST_GROUPS = 4;
@@ -20,6 +21,7 @@ const kill = row => commandButton('Kill', {
 
 export default function connections(view) {
   const source = view.command(['connection:list'], 3000);
+  const drawPanels = pluginPanels(view, isOfClients);
   let filter = '';
   const drawTable = table(view, {
     key: row => row.connection,
@@ -28,7 +30,7 @@ export default function connections(view) {
     descending: true,
     columns: [
       {title: 'Client', field: 'client', wrap: true},
-      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [row.clientId ?? '–', h('div.note', row.remote)]},
+      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [clientLink(row.clientId), h('div.note', row.remote)]},
       {title: 'Principal', field: 'principal', wrap: true},
       {title: 'Listener', field: 'listener'},
       {title: 'Thread', field: 'processor', number: id => `#${id}`},
@@ -56,6 +58,7 @@ export default function connections(view) {
     const rows = all.filter(fits);
     return [
       h('div.cards', source.result && Object.entries(GROUPS).map(([title, field]) => largest(title, field, rows, pick))),
+      drawPanels(),
       panel('Who is connected', source, () => drawTable(rows),
         h('span.note', {id: 'connection-count'}, source.result && [filter && `${count(rows.length)} of `, plural(all.length, 'connection')]),
         h('input', {id: 'filter', type: 'search', placeholder: 'Filter', 'aria-label': 'Filter', oninput: event => setFilter(event.target.value)})),

@@ -1,9 +1,15 @@
 // The groups, and of one of them the members and the lag.
 
+import {read} from '../api.js';
 import {commandButton} from '../command.js';
+import {addPoint, curves} from '../curves.js';
 import {h} from '../dom.js';
 import {count} from '../format.js';
-import {badge, bar, crumbs, filtered, link, panel, table} from '../parts.js';
+import {badge, bar, clientLink, crumbs, filtered, link, panel, table} from '../parts.js';
+import {sum} from '../stations.js';
+
+const LAG_MS = 3000;
+const LAG = {title: 'Since this page was opened', show: count, least: 5, lines: {total: 'all partitions', largest: 'the furthest behind'}};
 
 export default (view, group) => (group ? one(view, group) : all(view));
 
@@ -47,15 +53,31 @@ const reset = group => commandButton('Reset offsets', {
   danger: true,
 });
 
+/** A sum without the partitions whose leader is away would look as if the group had caught up. */
+function measure(history, rows) {
+  history.isPaused = rows.some(row => row.endOffset === null);
+  if (history.isPaused) return;
+  const toMs = Date.now();
+  const largest = rows.reduce((most, row) => Math.max(most, row.lag), 0);
+  addPoint(history, {fromMs: history.points.at(-1)?.toMs ?? toMs - LAG_MS, toMs, total: sum(rows, 'lag'), largest});
+}
+
 function one(view, group) {
-  const offsets = view.command(['group:offsets', group], 3000);
+  const offsets = {words: ['group:offsets', group]};
+  const history = {points: []};
+  view.poll(offsets, LAG_MS, async () => {
+    const reply = await read(offsets.words);
+    measure(history, reply.result);
+    return reply;
+  });
+  const drawCurve = curves(view, [LAG]);
   const members = view.command(['group:members', group], 5000);
   const drawOffsets = withLag(view, {
     key: row => `${row.topic} ${row.partition}`,
     none: 'It has committed no offset.',
     columns: [
       {title: 'Topic', field: 'topic', wrap: true, cell: row => link('topics', row.topic)},
-      {title: 'Read by', field: 'clientId', wrap: true},
+      {title: 'Read by', field: 'clientId', wrap: true, cell: row => clientLink(row.clientId)},
       {title: 'Partition', field: 'partition', number: count},
       {title: 'Committed', field: 'committedOffset', number: count},
       {title: 'End', field: 'endOffset', number: count},
@@ -65,11 +87,15 @@ function one(view, group) {
     key: row => row.member,
     none: 'It has no member.',
     columns: [
-      {title: 'Client id', field: 'clientId', wrap: true},
+      {title: 'Client id', field: 'clientId', wrap: true, cell: row => clientLink(row.clientId)},
       {title: 'Host', field: 'host'},
       {title: 'Instance', field: 'instance', wrap: true},
       {title: 'Partitions', field: 'partitions', wrap: true},
     ],
   });
-  view.show(() => [crumbs('groups', group), panel('Lag', offsets, drawOffsets, reset(group)), panel('Members', members, drawMembers)]);
+  const drawLag = rows => h('div.provided',
+    rows.length > 0 && drawCurve(history),
+    history.isPaused && h('p.problem', 'The curve pauses, because the end of a partition is unknown.'),
+    h('div', drawOffsets(rows)));
+  view.show(() => [crumbs('groups', group), panel('Lag', offsets, drawLag, reset(group)), panel('Members', members, drawMembers)]);
 }

@@ -1,10 +1,11 @@
-// The panels of plugins, then the plugins by name, a version on trial beside the one that it would replace.
+// An index, and one of: the plugins, their filters, or the panels of one plugin.
 
+import {session} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {bytes, count, duration, ms, time} from '../format.js';
-import {pluginPanels} from '../panels.js';
-import {badge, bar, empty, panel, table} from '../parts.js';
+import {inOrder, isOfClients, pluginPanels, scopeOf} from '../panels.js';
+import {badge, bar, empty, figures, panel, table, tabs} from '../parts.js';
 
 const ORDER = ['live', 'trial', 'waiting', 'leaving', 'behind', 'broken'];
 
@@ -43,6 +44,21 @@ const switchButton = (label, {name}) => commandButton(label, {
   words: ({scope}) => [`plugin:${label.toLowerCase()}`, name, ...(scope === 'this node' ? [] : ['--cluster'])],
 });
 
+const meanTime = row => ms(row.requests + row.filtered ? row.busyMs / (row.requests + row.filtered) : null);
+
+const LIVE = [
+  {title: 'Plugin', field: 'name', wrap: true, cell: row => [h('span', {title: row.file}, row.name), row.reason && h('div.note', row.reason)]},
+  {title: 'Version', field: 'version', cell: row => [row.version, row.behind.map(old => h('div.note', `behind: ${old.file}`))]},
+  {title: 'Live since', field: 'sinceMs', cell: row => time(row.sinceMs)},
+  {title: 'Requests', field: 'requests', number: count},
+  {title: 'Errors', field: 'errors', number: count},
+  {title: 'Filtered', field: 'filtered', number: count},
+  {title: 'Faults', field: 'faults', number: count},
+  {title: 'Mean time', number: ms, cell: meanTime},
+  {title: 'Allocated', field: 'allocatedBytes', number: bytes},
+  {title: '', cell: row => remove('Remove', row.name)},
+];
+
 const SHIPPED = [
   {title: 'Plugin', field: 'name'},
   {title: 'State', field: 'state', cell: row => badge(row.state)},
@@ -50,10 +66,29 @@ const SHIPPED = [
   {title: '', cell: row => switchButton(row.state === 'on' ? 'Disable' : 'Enable', row)},
 ];
 
-export default function plugins(view) {
-  const source = view.command(['plugin:list'], 3000);
-  const filters = view.command(['filter:list'], 10_000);
-  const drawFilters = table(view, {
+export default function plugins(view, part, scope) {
+  const drawPanels = pluginPanels(view, one => scopeOf(one) === scope);
+  const isGone = () => !session.panels.some(one => scopeOf(one) === scope);
+  const draw = scope
+    ? () => isGone() && empty('This plugin is not enabled, or your ACLs do not allow its panels.')
+    : (part === 'filters' ? filters : deployed)(view);
+  view.show(() => [index(), draw(), drawPanels()]);
+}
+
+/** A plugin's panels go by the title of the first. */
+function index() {
+  const scopes = Map.groupBy(session.panels.filter(one => !isOfClients(one)).sort(inOrder), scopeOf);
+  const links = [
+    ['Deployed', '#plugins'],
+    ['Filters', '#plugins/filters'],
+    ...[...scopes].map(([scope, [first]]) => [first.title, '#plugins/panels/' + scope]),
+  ];
+  return tabs('Index', links, links.find(([, address]) => address === location.hash)?.[0]);
+}
+
+function filters(view) {
+  const source = view.command(['filter:list'], 5000);
+  const draw = table(view, {
     key: row => `${row.role} ${row.filter} ${row.bundle}`,
     none: 'No plugin filters requests.',
     columns: [
@@ -63,20 +98,30 @@ export default function plugins(view) {
       {title: 'State', field: 'state', cell: row => badge(row.state.toLowerCase())},
       {title: 'Calls', field: 'calls', number: count},
       {title: 'Faults', field: 'faults', number: count},
+      {title: 'Mean time', field: 'meanUs', number: us => ms(us / 1000)},
+      {title: 'Waits', field: 'waits', number: count},
+      {title: 'Mean wait', field: 'waitMeanMs', number: ms},
       {title: '', cell: reset},
     ],
   });
+  return () => panel('Request filters', source, draw);
+}
+
+/** A plugin that just runs takes one row. Any other gets a card for each version, above them. */
+function deployed(view) {
+  const source = view.command(['plugin:list'], 3000);
   const shipped = view.command(['plugin:list', '--available'], 30_000);
   const drawShipped = table(view, {key: row => row.name, none: 'This distribution has none.', columns: SHIPPED});
-  const drawPanels = pluginPanels(view);
-  view.show(() => [
-    drawPanels(),
-    panel('Plugins', source, rows => rows.length
-      ? [...Map.groupBy(rows, row => row.name)].map(([name, versions]) => plugin(name, versions))
-      : empty('No plugin is deployed. Copy a jar into the node’s folder deploy/, and it appears here.'), tryJar()),
-    panel('In the box', shipped, drawShipped),
-    panel('Request filters', filters, drawFilters),
-  ]);
+  const drawLive = table(view, {key: row => row.name, columns: LIVE});
+  const draw = rows => {
+    if (!rows.length) return empty('No plugin is deployed. Copy a jar into the node’s folder deploy/, and it appears here.');
+    const isSettled = row => ['live', 'behind'].includes(row.state) && rows.some(other => other.name === row.name && other.state === 'live');
+    const unsettled = new Set(rows.filter(row => !isSettled(row)).map(row => row.name));
+    const live = rows.filter(row => row.state === 'live' && !unsettled.has(row.name))
+      .map(row => ({...row, behind: rows.filter(other => other.name === row.name && other.state === 'behind')}));
+    return [[...unsettled].map(name => plugin(name, rows.filter(row => row.name === name))), live.length > 0 && drawLive(live)];
+  };
+  return () => [panel('Plugins', source, draw, tryJar()), panel('In the box', shipped, drawShipped)];
 }
 
 function plugin(name, versions) {
@@ -88,22 +133,19 @@ function plugin(name, versions) {
 
 function version(row, trial) {
   const sharePercent = trial && {trial: trial.sharePercent, live: 100 - trial.sharePercent}[row.state];
-  const figures = Object.entries(figuresOf(row)).map(([label, value]) => h('div', h('dt', label), h('dd', value)));
   return h('div.version', {class: row.state},
     h('div', badge(row.state), ' ', h('b', row.version), ' ', h('span.note', `${row.file}, since ${time(row.sinceMs)}`)),
     sharePercent !== undefined && h('div.share', h('span', 'share of the connections'), h('b', `${sharePercent} %`), bar(sharePercent / 100)),
     row.reason && h('p', {class: row.state === 'broken' ? 'problem' : 'note'}, row.reason),
-    figures.length > 0 && h('dl.figures', figures),
+    row.state !== 'broken' && figures(Object.entries(figuresOf(row))),
     row.trial && h('p.note', limits(row.trial)));
 }
 
 function figuresOf(row) {
-  if (row.state === 'broken') return {};
-  const calls = row.requests + row.filtered;
   return {
     ...(row.requests > 0 || !row.filtered ? {requests: count(row.requests), errors: count(row.errors)} : {}),
     ...(row.filtered > 0 && {filtered: count(row.filtered), faults: count(row.faults)}),
-    'mean time': ms(calls ? row.busyMs / calls : null),
+    'mean time': meanTime(row),
     allocated: bytes(row.allocatedBytes),
   };
 }

@@ -4,7 +4,7 @@ import {handlerThreads, networkThreads} from '../actions.js';
 import {session} from '../api.js';
 import {CURVES, curves} from '../curves.js';
 import {h, svg} from '../dom.js';
-import {panel} from '../parts.js';
+import {panel, tabs} from '../parts.js';
 import {drawRibbons} from '../ribbons.js';
 import {stations} from '../stations.js';
 
@@ -14,6 +14,8 @@ const VERDICTS = {
   handlers: ['bad', 'The handler threads hold requests up'],
   network: ['bad', 'The network threads hold requests up'],
   disk: ['bad', 'The disk holds requests up'],
+  filter: ['bad', 'A filter holds requests up'],
+  quota: ['warn', 'A quota holds requests up'],
   clients: ['warn', 'Clients read their responses slowly'],
 };
 
@@ -21,19 +23,19 @@ export default function requests(view, wantedRole) {
   const role = session.roles.includes(wantedRole) ? wantedRole : session.roles[0];
   const flow = view.flow(role);
   const tune = view.command(['tune:show', role], 15_000);
+  const filters = view.command(['filter:list', `role=${role}`], 5000);
   const node = view.command(['node:show'], 10_000);
   const changes = view.command(['change:list', '--local', '--top', '30'], 15_000);
   const drawCurves = curves(view, [CURVES.requests, CURVES.bytes, CURVES.busy, CURVES.time]);
   const used = new Set();
   const diagnosis = () => tune.result?.roles[0];
-  const roles = () => session.roles.length > 1 && h('nav.switch', {'aria-label': 'Role'},
-    session.roles.map(one => h('a', {href: '#requests/' + one, 'aria-current': one === role && 'true'}, one)));
+  const roles = () => session.roles.length > 1 && tabs('Role', session.roles.map(one => [one, '#requests/' + one]), role);
 
   view.show(() => [
     warnings(node),
     !tune.denied && verdict(diagnosis(), tune, node.result?.heapWarnings?.length > 0),
-    panel('The way of a request', flow, result =>
-      h('div.picture', svg('svg', {'data-own': true, 'aria-hidden': 'true'}), stations(result, diagnosis()?.bottleneck, used)), roles()),
+    panel('The way of a request', {...flow, notes: filters.error && [`The filters are not up to date: ${filters.error}`]}, result =>
+      h('div.picture', svg('svg', {'data-own': true, 'aria-hidden': 'true'}), stations(result, filters.result ?? [], diagnosis(), used)), roles()),
     !flow.denied && panel('The last ten minutes', {result: flow.result}, result => drawCurves(result, changes.result)),
   ], () => flow.result && drawRibbons(document.querySelector('.picture'), flow.result));
 }
@@ -47,7 +49,7 @@ function warnings(node) {
       lines.map(line => h('p', line))));
 }
 
-// The diagnosis knows only threads and disks, so beside a warning it must not say that all is well.
+// The diagnosis does not know the heap, so beside a warning it must not say that all is well.
 function verdict(diagnosis, tune, isWarned) {
   const [tone, headline] = isWarned && diagnosis?.bottleneck === 'none'
     ? ['', 'Threads and disk keep up']
@@ -56,5 +58,7 @@ function verdict(diagnosis, tune, isWarned) {
   const remedy = command === 'processors:set' ? networkThreads : handlerThreads;
   return h('section.verdict', {class: tone},
     h('div', h('div.head', h('h2', headline), h('code', tune.words.join(' '))), h('p', tune.error ?? diagnosis?.advice)),
+    diagnosis?.bottleneck === 'quota' && h('a.name', {href: '#access'}, 'See the quotas'),
+    diagnosis?.bottleneck === 'filter' && h('a.name', {href: '#plugins/filters'}, 'See the filters'),
     command && remedy(`${command} ${number}`, number));
 }

@@ -1,9 +1,11 @@
 // The records of a topic: the newest ones, and those that a search finds.
 
-import {read} from './api.js';
-import {h} from './dom.js';
-import {count, time} from './format.js';
-import {badge, bar, panel, table} from './parts.js';
+import {read} from '../api.js';
+import {commandButton} from '../command.js';
+import {h} from '../dom.js';
+import {option} from '../fields.js';
+import {count, time} from '../format.js';
+import {badge, bar, panel, table} from '../parts.js';
 
 const TAIL_MS = 2000;
 const PAGE = 20;
@@ -20,7 +22,7 @@ const FIELDS = [
   ['from', 'From offset', '0'],
 ];
 
-function payload(decoded, text, encoding, none) {
+export function payload(decoded, text, encoding, none) {
   if (text === null) return h('span.note', none);
   return h('div.payload', decoded === null && encoding === 'base64' && [badge('base64'), ' '], decoded ?? text);
 }
@@ -43,6 +45,19 @@ function records(view, none) {
   });
 }
 
+const write = topic => commandButton('Write a record', {
+  about: 'The topic’s contract and transforms apply to it, and may drop it or make it a dead letter. A record cannot be taken back.',
+  fields: [
+    {name: 'value', label: 'Value', example: '{"id": 1}', isText: true},
+    {name: 'key', label: 'Key', example: 'none', optional: true},
+    {name: 'headers', label: 'Headers', example: 'trace-id=4bf9', optional: true, isList: true},
+    {name: 'partition', label: 'Partition', example: 'by the key', optional: true},
+  ],
+  words: ({value, key, headers, partition}) =>
+    ['topic:write', topic, value, ...option('--key', key), ...option('--header', headers), ...option('--partition', partition)],
+  dryRun: false,
+});
+
 export function tail(view, topic) {
   const source = {words: ['topic:read', topic, '--count', '15']};
   let isPaused = false;
@@ -56,7 +71,7 @@ export function tail(view, topic) {
     view.redraw();
   };
   return () => panel('Newest records', source, rows => draw(rows.toReversed()),
-    !isPaused && !source.error && badge('live'), h('button', {onclick: toggle}, isPaused ? 'Resume' : 'Pause'));
+    !isPaused && !source.error && badge('live'), h('button', {onclick: toggle}, isPaused ? 'Resume' : 'Pause'), write(topic));
 }
 
 /** The page shows times in the browser's zone, but the node would read a typed one in its own. */

@@ -1,0 +1,55 @@
+// The inputs of a command's form.
+//
+// A field has a `name` and a `label`, and optionally a first `value`, an `example` in the empty input, a `help` below it,
+// `choices`, and `when`, which tells from all values whether it is shown. It may be `optional`. With `isList` its value is an
+// array, and with `isText` it has several lines and is not trimmed. `problem` returns why a text must not be sent.
+
+import {h} from './dom.js';
+
+export const firstValues = fields => Object.fromEntries(fields.map(field =>
+  [field.name, field.isList ? [...field.value ?? []] : String(field.value ?? field.choices?.[0] ?? '')]));
+
+export const isShown = (field, typed) => field.when?.(typed) ?? true;
+
+/** What was typed, for a command. A hidden field is empty, and one that must still be filled has its name in capitals. */
+export const valuesOf = (fields, typed) => Object.fromEntries(fields.map(field => {
+  if (!isShown(field, typed)) return [field.name, field.isList ? [] : ''];
+  const texts = [typed[field.name]].flat().map(text => (field.isText ? text : text.trim())).filter(Boolean);
+  if (!texts.length && !field.optional) texts.push(field.name.toUpperCase());
+  return [field.name, field.isList ? texts : texts[0] ?? ''];
+}));
+
+/** An option for each of the values that is not empty. */
+export const option = (name, values) => [values].flat().filter(Boolean).map(value => `${name}=${value}`);
+
+/** The field for --force, and its words. */
+export const force = help => ({name: 'force', label: 'Force', choices: ['no', 'yes'], help});
+export const forced = values => (values.force === 'yes' ? ['--force'] : []);
+
+/** Draws the fields, which write into `typed`. */
+export const inputs = (fields, typed) => fields.filter(field => isShown(field, typed)).map(field =>
+  h('div.field', {'data-key': field.name},
+    h('label', {for: 'field-' + field.name}, field.label),
+    h('div', field.isList ? list(field, typed[field.name]) : single(field, typed)),
+    field.help && h('p.note', field.help)));
+
+function single(field, typed) {
+  const value = typed[field.name];
+  const oninput = ({target}) => {
+    typed[field.name] = target.value;
+    target.setCustomValidity(field.problem?.(target.value) || '');
+  };
+  const common = {id: 'field-' + field.name, oninput};
+  if (field.choices) return h('select', common, field.choices.map(choice => h('option', {selected: choice === value}, choice)));
+  const ofText = {...common, placeholder: field.example, required: !field.optional, spellcheck: 'false'};
+  return field.isText ? h('textarea', {...ofText, rows: 6}, value) : h('input', {...ofText, value});
+}
+
+/** An input for each value, and an empty one for the next. */
+const list = (field, values) => (values.at(-1) === '' ? values : [...values, '']).map((value, i) => h('input', {
+  ...(i === 0 ? {id: 'field-' + field.name, placeholder: field.example} : {'aria-label': `${field.label} ${i + 1}`, placeholder: 'one more'}),
+  value,
+  required: i === 0 && !field.optional && !values.some(Boolean),
+  spellcheck: 'false',
+  oninput: event => (values[i] = event.target.value),
+}));

@@ -1,0 +1,47 @@
+// The newest dead letters of a topic, while its contract makes them.
+
+import {read} from '../api.js';
+import {commandButton} from '../command.js';
+import {h} from '../dom.js';
+import {time} from '../format.js';
+import {clientLink, link, panel, table} from '../parts.js';
+import {outcome} from '../results.js';
+import {payload} from './records.js';
+import {contractOf} from './stored.js';
+
+const LETTERS_MS = 5000;
+
+const header = (row, name) => row.headers.findLast(one => one.key === 'contract.' + name)?.value;
+
+const replay = topic => commandButton('Replay', {
+  title: `Replay the dead letters of ${topic}`,
+  about: 'Those that pass the contract now are sent to the topic, each once. A dry run counts them.',
+  words: ['contract:replay', topic],
+  draw: outcome,
+});
+
+export function deadLetters(view, topic, settings) {
+  const draw = table(view, {
+    key: row => `${row.partition} ${row.offset}`,
+    none: 'There is no dead letter that you may see.',
+    columns: [
+      {title: 'Time', cell: row => time(row.timeMs)},
+      {title: 'From', wrap: true, cell: row => [clientLink(header(row, 'client.id')), h('div.note', header(row, 'principal'))]},
+      {title: 'Why', wrap: true, cell: row => header(row, 'reason') ?? '–'},
+      {title: 'Value', wrap: true, cell: row => payload(row.decodedValue, row.value, row.valueEncoding, 'tombstone')},
+    ],
+  });
+  let source = {};
+  const follow = letters => {
+    source.isEnded = true;
+    const words = ['topic:read', letters, '--count', '5'];
+    source = {letters, words};
+    if (letters) view.poll(source, LETTERS_MS, () => read(words));
+  };
+  return () => {
+    const stored = contractOf(topic, settings.result ?? []);
+    const letters = stored.mode === 'dead-letter' && stored.letters;
+    if (letters !== source.letters) follow(letters);
+    return letters && panel('Dead letters', source, rows => draw(rows.toReversed()), h('span.note', 'all are in ', link('topics', letters)), replay(topic));
+  };
+}

@@ -1,0 +1,89 @@
+// The forms for a topic's contract and masks.
+
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {SCRIPT, apply, dialog, dryRun, field, kcat, look, node, panel, press, row, sees, visit} from '../tab.js';
+
+const SCHEMA = JSON.stringify({type: 'object', required: ['amount']}, null, 2);
+
+const contract = async () => JSON.parse(await node.shell('contract:show payments -o json'));
+
+test('the form of a contract keeps its rule when another is added, and tries a pasted schema', async () => {
+  await node.shell('topic:create payments');
+  await node.shell("contract:set payments --rule 'value.amount > 0'");
+  kcat(`{"amount":5,"card":"4111","name":"Ada"}\n{"note":"${SCRIPT}"}\n`, '-P', '-t', 'payments');
+  await visit('#topics/payments/rules');
+  await press(panel('Contract'), 'Change');
+  assert.equal(await field('Rules').inputValue(), 'value.amount > 0');
+  await field('Rules 2').pressSequentially('value.amount < 1000');
+  await field('Mode').selectOption('dead-letter');
+  await field('Format').selectOption('json');
+  await field('Schema').fill('{"type":');
+  await dryRun('the schema ');
+  await field('Schema').fill(SCHEMA);
+  await look('contract-form');
+  await dryRun(SCRIPT);
+  await look('contract-trial');
+  assert.equal((await contract()).value, null);
+  await apply('topic=payments changed');
+  assert.deepEqual((await contract()).rules, ['value.amount > 0', 'value.amount < 1000']);
+});
+
+test('a dead letter shows with its reason, and is replayed after the rules are emptied', async () => {
+  kcat(`{"amount":2000,"note":"${SCRIPT}"}\n`, '-P', '-t', 'payments', '-X', 'client.id=<i>till</i>');
+  await sees(row(panel('Dead letters'), SCRIPT), 'value.amount < 1000');
+  await sees(panel('Who breaks contracts'), '<i>till</i>');
+  assert.equal(await row(panel('Who breaks contracts'), SCRIPT).count(), 0, 'the offender of another topic');
+  await look('topic-rules');
+
+  await press(panel('Contract'), 'Change');
+  assert.equal(await field('Schema').inputValue(), SCHEMA);
+  await field('Rules').fill('');
+  await field('Rules 2').fill('');
+  await sees(dialog(), /contract:set payments --rule=none$/);
+  await apply('topic=payments changed');
+  await press(panel('Dead letters'), 'Replay');
+  await apply('were replayed');
+  assert.match(await node.shell('topic:read payments'), /2000/);
+});
+
+test('the keys get a schema and lose it again, and that of the values stays', async () => {
+  const schemas = () => contract().then(({key, value}) => [key, value]);
+  await press(panel('Contract'), 'Schema of keys');
+  await field('Format').selectOption('protobuf');
+  await field('Schema').fill('syntax = "proto3";\nmessage A {}\nmessage B { int32 id = 1; }');
+  await field('Message').fill('B');
+  await apply('topic=payments changed');
+  assert.deepEqual(await schemas(), ['protobuf schema', 'json schema']);
+
+  await press(panel('Contract'), 'Schema of keys');
+  assert.equal(await field('Message').inputValue(), 'B');
+  await field('Format').selectOption('none');
+  await apply('topic=payments changed');
+  assert.deepEqual(await schemas(), [null, 'json schema']);
+});
+
+test('a mask gets one more field and loses its exception, and no new rule takes its name', async () => {
+  const masks = panel('Masks and transforms');
+  await press(masks, 'Add a rule');
+  await field('Name').fill('cards');
+  await field('Fields').fill('value.card');
+  await field('Replace with').selectOption('last');
+  await field('Characters').fill('2');
+  await field('Except').fill('User:<i>billing</i>');
+  await dryRun('"card":"**11"');
+  await apply('topic=payments changed');
+
+  await press(row(masks, 'except User:<i>billing</i>'), 'Change');
+  await field('Fields 2').fill('value.name');
+  await field('Except').fill('');
+  await dryRun('"card":"**11","name":"*da"');
+  await look('mask-form');
+  await apply('topic=payments changed');
+  await sees(row(masks, 'value.card, value.name'), /^all$/);
+
+  await press(masks, 'Add a rule');
+  await field('Name').fill('cards');
+  assert.match(await field('Name').evaluate(input => input.validationMessage), /exists/);
+  await press(dialog(), 'Close');
+});
