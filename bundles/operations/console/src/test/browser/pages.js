@@ -8,6 +8,7 @@ import './subjects/rules.js';
 import './subjects/access.js';
 import './subjects/requests.js';
 import './subjects/shipped.js';
+import './subjects/client.js';
 import './subjects/changes.js';
 import './subjects/crowded.js';
 import './subjects/stop.js';

@@ -4,6 +4,7 @@ import {logIn, logOut, request, resume, session} from './api.js';
 import {h} from './dom.js';
 import access from './pages/access.js';
 import changes from './pages/changes.js';
+import client from './pages/client.js';
 import cluster from './pages/cluster.js';
 import connections from './pages/connections.js';
 import groups from './pages/groups.js';
@@ -15,7 +16,8 @@ import topics from './pages/topics.js';
 import {badge} from './parts.js';
 import {View} from './view.js';
 
-const PAGES = new Map(Object.entries({requests, listeners, connections, topics, groups, cluster, access, plugins, changes}));
+const IN_MENU = {requests, listeners, connections, topics, groups, cluster, access, plugins, changes};
+const PAGES = new Map(Object.entries({...IN_MENU, client}));
 const STATUS_MS = 10_000;
 const THEME = 'gregor.theme';
 
@@ -71,7 +73,7 @@ function state() {
 header.show(() => [
   h('h1', h('img', {src: 'icon.svg', alt: '', width: 26, height: 26}), 'Gregor'),
   h('div.node', session && `node ${session.nodeId} `, state()),
-  h('nav', {'aria-label': 'Pages'}, session && [...PAGES.keys()].map((name, i) =>
+  h('nav', {'aria-label': 'Pages'}, session && Object.keys(IN_MENU).map((name, i) =>
     h('a', {href: '#' + name, 'aria-current': name === place().name && 'page', title: `Key ${i + 1}`}, capital(name)))),
   h('div.tools',
     h('button', {onclick: switchTheme, 'aria-label': 'Dark or light', title: 'Dark or light'}, h('span.theme')),
@@ -82,7 +84,7 @@ header.poll(status, STATUS_MS, () => request('GET', 'status'));
 
 addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, select, dialog')) return;
-  const name = [...PAGES.keys()][event.key - 1];
+  const name = Object.keys(IN_MENU)[event.key - 1];
   if (name && session) location.hash = name;
   if (event.key === '/' && document.getElementById('filter')) {
     event.preventDefault();

@@ -23,8 +23,9 @@ export const empty = text => h('p.empty', text);
 /** Leads to the page of a topic or group. */
 export const link = (page, name) => h('a.name', {href: `#${page}/${encodeURIComponent(name)}`}, name);
 
-/** A client that has sent no id has no page. */
-export const clientLink = id => (id ? link('client', id) : '–');
+/** Leads to the page of a client id, or of another `kind` of name. A client that has sent no id has no page. */
+export const clientLink = (name, kind, label = name) =>
+  (name ? h('a.name', {href: `#client/${encodeURIComponent(name)}${kind ? '/' + kind : ''}`}, label) : '–');
 
 /** Links to the parts of a page, each given as [label, address]. */
 export const tabs = (title, links, current) => h('nav.switch', {'aria-label': title},

@@ -97,5 +97,6 @@ function one(view, group) {
     rows.length > 0 && drawCurve(history),
     history.isPaused && h('p.problem', 'The curve pauses, because the end of a partition is unknown.'),
     h('div', drawOffsets(rows)));
-  view.show(() => [crumbs('groups', group), panel('Lag', offsets, drawLag, reset(group)), panel('Members', members, drawMembers)]);
+  const explain = () => clientLink(group, 'group', 'Why is it slow?');
+  view.show(() => [crumbs('groups', group), panel('Lag', offsets, drawLag, reset(group)), panel('Members', members, drawMembers, explain())]);
 }

@@ -220,7 +220,7 @@ class SlowClientsIT {
         AtomicLong read = slow.consume("steady-" + protocol, "sound", 0, group, "group.protocol=" + protocol);
         soon().until(() -> read.get() > 0);
         slow.consume("late", "sound", 2_000, group, "group.protocol=" + protocol, "max.poll.interval.ms=1000");
-        assertCause("steady-" + protocol, "group=restless-" + protocol + " has rebalanced", "client.id=late");
+        assertCause("steady-" + protocol, "group=restless-" + protocol + " keeps rebalancing", "client.id=late");
     }
 
     @Test

@@ -254,7 +254,7 @@ public final class PluginCommands implements CommandSet {
     @Command(
             name = "plugin:remove",
             example = "plugin:remove com.example.masking",
-            details = "The options are for removing a plugin from the whole cluster. See docs/operate/rollout.md.")
+            details = "`--controllers`, `--skip` and `--dry-run` need `--cluster`. See docs/operate/rollout.md.")
     @Descriptor("ends a plugin's trial, or removes a deployed plugin and renames its jar in deploy/")
     @Arguments({
         "NAME: its symbolic name or the name of its file, as in plugin:list",

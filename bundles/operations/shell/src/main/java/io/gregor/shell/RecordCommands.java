@@ -190,7 +190,14 @@ public final class RecordCommands implements CommandSet {
                     filters(caller, topic.name()));
             return EngineThread.call(() -> {
                 try (LeadersLog log = new LeadersLog(cluster::connect, topic, reader)) {
-                    return new Search(log, query, conditions, findings, Time.SYSTEM, progress).run();
+                    return new Search(
+                                    log,
+                                    query,
+                                    words.has("--where") ? conditions : null,
+                                    findings,
+                                    Time.SYSTEM,
+                                    progress)
+                            .run();
                 }
             });
         } finally {
@@ -208,7 +215,7 @@ public final class RecordCommands implements CommandSet {
     }
 
     private @Nullable Conditions conditions(ParsedArguments words, Caller caller) {
-        if (!words.has("--where")) {
+        if (typed == null && !words.has("--where")) {
             return null;
         }
         return new Conditions(

@@ -233,7 +233,8 @@ class CommandRunnerTest {
 
     @Test
     void aShortNameGetsItsFullNamesUnlessItOnlyReads() {
-        assertThat(run("list", "4")).isEqualTo("2 command=list needs its scope, type connection:list or sample:list\n");
+        assertThat(run("list", "4"))
+                .isEqualTo("2 command=list needs its scope, type connection:list or handler:list or sample:list\n");
         assertThat(run("lb -s")).isEqualTo(run("lb", "-s")).isEqualTo("0 true []\n");
     }
 

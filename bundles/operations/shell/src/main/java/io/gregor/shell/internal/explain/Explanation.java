@@ -22,6 +22,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.image.ClientQuotasImage;
 
 /** The output of {@code client:explain}. Immutable. */
@@ -30,8 +32,10 @@ public final class Explanation {
     private static final int SHOWN_CLIENTS = 5;
     private static final int BAR_WIDTH = 30;
 
-    /** The text leaves out the stages of an API with a smaller share of the time and of the requests. JSON has all. */
+    /** The text leaves out the stages of an API with a smaller share of the time. JSON has all. */
     private static final double SHOWN_SHARE = 0.1;
+
+    private static final Set<String> ALWAYS_SHOWN = Set.of(ApiKeys.PRODUCE.name, ApiKeys.FETCH.name);
 
     private Explanation() {}
 
@@ -116,9 +120,9 @@ public final class Explanation {
 
     private static List<ApiTotal> shown(List<ApiTotal> apis) {
         long allNs = apis.stream().mapToLong(api -> api.sum(Api::activeNs)).sum();
-        double allPerS = apis.stream().mapToDouble(ApiTotal::perS).sum();
+
         return apis.stream()
-                .filter(api -> api.sum(Api::activeNs) >= SHOWN_SHARE * allNs || api.perS() > SHOWN_SHARE * allPerS)
+                .filter(api -> api.sum(Api::activeNs) >= SHOWN_SHARE * allNs || ALWAYS_SHOWN.contains(api.name()))
                 .toList();
     }
 

@@ -48,10 +48,9 @@ record Failures(Caller user) {
                     "principal=" + principal + " may not WRITE any topic, so " + effect,
                     "allow its topic with `acl:add " + word(principal) + " producer topic:NAME`");
         }
+        String name = user.may(AclOperation.DESCRIBE, denial.type(), denial.name()) ? denial.name() : "[hidden]";
         String type = denial.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        String resource = denial.type() == ResourceType.CLUSTER
-                ? type
-                : type + ":" + Phrases.resource(user, denial.type(), denial.name());
+        String resource = denial.type() == ResourceType.CLUSTER ? type : type + ":" + name;
         String words = word(principal) + " " + denial.operation() + " " + word(resource);
         return new Finding(
                 Cause.ACL,

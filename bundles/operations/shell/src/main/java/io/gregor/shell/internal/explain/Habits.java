@@ -42,27 +42,25 @@ final class Habits {
     private Habits() {}
 
     static Stream<Finding> rebalances(NodeReport report, Caller user) {
+        long fewest = Math.max(FEWEST_REBALANCES, TimeUnit.NANOSECONDS.toMinutes(report.watchedNs()));
         return report.groups().stream()
-                .filter(group -> group.count() >= FEWEST_REBALANCES
-                        || (group.count() > 0 && group.joinsAndLeaves() >= FEWEST_REBALANCES))
-                .filter(group -> group.count() >= TimeUnit.NANOSECONDS.toMinutes(report.watchedNs()))
-                .map(
-                        group -> new Finding(
-                                Cause.REBALANCES,
-                                "group=" + Phrases.resource(user, ResourceType.GROUP, group.group())
-                                        + " has rebalanced " + count(group.count(), "time")
-                                        + (user.may(AclOperation.DESCRIBE, ResourceType.GROUP, group.group())
-                                                ? members(group)
-                                                : ""),
-                                "if a member takes too long between polls, raise its max.poll.interval.ms or lower its max.poll.records; if it restarts, give it a group.instance.id"));
+                .filter(group -> Math.max(group.count(), group.joinsAndLeaves()) >= fewest)
+                .map(group -> new Finding(
+                        Cause.REBALANCES,
+                        user.may(AclOperation.DESCRIBE, ResourceType.GROUP, group.group())
+                                ? "group=" + group.group() + " keeps rebalancing: " + evidence(group)
+                                : "its group keeps rebalancing",
+                        "if a member takes too long between polls, raise its max.poll.interval.ms or lower its"
+                                + " max.poll.records; if members restart, give each a group.instance.id"));
     }
 
-    private static String members(Rebalances group) {
+    private static String evidence(Rebalances group) {
         Client last = group.restless();
-        return last == null
-                ? ""
-                : ", because members joined or left " + count(group.joinsAndLeaves(), "time") + ", last " + who(last)
-                        + (group.reason().isEmpty() ? "" : " (" + group.reason() + ")");
+        if (last == null) {
+            return "it has had " + group.count() + " new assignments with the same members";
+        }
+        return "members joined or left " + count(group.joinsAndLeaves(), "time") + ", last " + who(last)
+                + (group.reason().isEmpty() ? "" : " (" + group.reason() + ")");
     }
 
     /** A producer that has few records to send has small batches too, but it is not slow. */

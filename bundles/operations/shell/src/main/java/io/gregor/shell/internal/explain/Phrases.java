@@ -1,11 +1,8 @@
 package io.gregor.shell.internal.explain;
 
-import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.watch.Client;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.resource.ResourceType;
 
 /** Numbers and names as they stand in a sentence. Immutable. */
 final class Phrases {
@@ -39,10 +36,5 @@ final class Phrases {
     /** A name in a suggested command. Clients choose names, so pasting one into a shell must not run it. */
     static String word(String name) {
         return PLAIN.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'";
-    }
-
-    /** The name of a topic or group, if the user may know it. */
-    static String resource(Caller user, ResourceType type, String name) {
-        return user.may(AclOperation.DESCRIBE, type, name) ? name : "[hidden]";
     }
 }

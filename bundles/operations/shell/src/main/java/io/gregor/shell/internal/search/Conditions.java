@@ -27,14 +27,17 @@ public final class Conditions implements RecordDecoder {
     private final String topic;
     private final KafkaPrincipal user;
     private List<CopiedRecord> samples = List.of();
+    private boolean lacksRegistry;
 
-    /** Throws an IllegalArgumentException that says where a condition is wrong. */
+    /** Throws an IllegalArgumentException that says where a condition is wrong. Without any, it only decodes. */
     public Conditions(TypedRecords typed, List<String> texts, String topic, KafkaPrincipal user) {
         this.typed = typed;
         this.reading = Reading.OF_TOPIC.withConditions(texts);
         this.topic = topic;
         this.user = user;
-        typed.compile(reading);
+        if (!texts.isEmpty()) {
+            typed.compile(reading);
+        }
     }
 
     /** Waits for the schemas of some records. The result judges one by its index, and throws as {@link TypedRecord} does. */
@@ -70,13 +73,17 @@ public final class Conditions implements RecordDecoder {
     /** Shows a value that has a registry's schema id as the conditions have read it. */
     @Override
     public Optional<String> decode(String ofTopic, boolean isKey, ByteBuffer bytes, List<Header> headers) {
-        if (isKey || !bytes.hasRemaining() || bytes.get(bytes.position()) != 0) {
+        if (isKey || lacksRegistry || !bytes.hasRemaining() || bytes.get(bytes.position()) != 0) {
             return Optional.empty();
         }
         CopiedRecord record = copy(-1, null, bytes, headers);
         try {
             return Optional.of(open(List.of(record)).typed(record).json(FieldPath.Part.VALUE));
-        } catch (BadRecordException | UndecidedException staysBytes) {
+        } catch (UndecidedException staysBytes) {
+            // Each further record would wait for it again.
+            lacksRegistry = staysBytes.why() == UndecidedException.Why.UNAVAILABLE;
+            return Optional.empty();
+        } catch (BadRecordException staysBytes) {
             return Optional.empty();
         }
     }

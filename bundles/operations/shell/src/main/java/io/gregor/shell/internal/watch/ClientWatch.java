@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.acl.AclOperation;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Adds up the selected requests of one broker. Its size does not depend on their number. Shared: any thread. */
 final class ClientWatch implements RequestWatcher {
     private static final int MOST_CLIENTS = 20;
-    private static final int MOST_GROUPS = 200;
+
     private static final int MOST_DENIALS = 1_000;
 
     /** A younger request in flight would only lower the averages. */
@@ -46,7 +45,7 @@ final class ClientWatch implements RequestWatcher {
     private final LongSupplier clockNs;
     private final long beganNs;
     private final WriteTally writes = new WriteTally();
-    private final Map<String, GroupTally> groups = new ConcurrentHashMap<>();
+    private final GroupTally groups = new GroupTally();
 
     @GuardedBy("this")
     private final Map<Short, ApiTally> apis = new TreeMap<>();
@@ -92,12 +91,7 @@ final class ClientWatch implements RequestWatcher {
         GroupRequest request = GroupRequest.of(body);
         if (request != null) {
             selection.learn(context, request);
-            GroupTally group = selects(context, body) && groups.size() < MOST_GROUPS
-                    ? groups.computeIfAbsent(request.group(), any -> new GroupTally())
-                    : groups.get(request.group());
-            if (group != null) {
-                group.add(context, request);
-            }
+            groups.add(context, request, selects(context, body));
         }
     }
 
@@ -158,9 +152,7 @@ final class ClientWatch implements RequestWatcher {
                         .map(api -> api.getValue().report(api.getKey()))
                         .toList(),
                 writes.report(),
-                groups.entrySet().stream()
-                        .map(group -> group.getValue().report(group.getKey()))
-                        .toList(),
+                groups.report(),
                 Map.copyOf(denials),
                 selection.members(),
                 load);

@@ -1,39 +1,71 @@
 package io.gregor.shell.internal.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.requests.RequestContext;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the rebalances of one group, from the requests of all its members. Shared: any thread. */
+/**
+ * Counts the rebalances of the watched clients' groups, from the requests of all their members. A client may name its
+ * group only seconds after the watch has begun, so any group counts from its first join or leave. Shared: any thread.
+ */
 final class GroupTally {
-    @GuardedBy("this")
-    private int epoch;
+    private static final int MOST_WATCHED = 200;
+    private static final int MOST_OTHERS = 1_000;
 
     @GuardedBy("this")
-    private int rebalances;
+    private final Map<String, Group> watched = new HashMap<>();
 
     @GuardedBy("this")
-    private int joinsAndLeaves;
+    private final Map<String, Group> others = new HashMap<>();
 
-    @GuardedBy("this")
-    private @Nullable Client restless;
+    private static final class Group {
+        int epoch;
+        int newEpochs;
+        int joinsAndLeaves;
 
-    @GuardedBy("this")
-    private String reason = "";
+        @Nullable
+        Client restless;
 
-    synchronized void add(RequestContext context, GroupRequest request) {
-        if (request.epoch() > epoch) {
-            rebalances += epoch == 0 ? 0 : 1;
-            epoch = request.epoch();
-        }
-        if (request.joinsOrLeaves()) {
-            joinsAndLeaves++;
-            restless = Client.of(context);
-            reason = request.reason().isEmpty() ? reason : Client.cut(request.reason());
+        String reason = "";
+
+        void add(RequestContext context, GroupRequest request) {
+            if (request.epoch() > epoch) {
+                newEpochs += epoch == 0 ? 0 : 1;
+                epoch = request.epoch();
+            }
+            if (request.joinsOrLeaves()) {
+                joinsAndLeaves++;
+                restless = Client.of(context);
+                reason = request.reason().isEmpty() ? reason : Client.cut(request.reason());
+            }
         }
     }
 
-    synchronized NodeReport.Rebalances report(String group) {
-        return new NodeReport.Rebalances(Client.cut(group), rebalances, joinsAndLeaves, restless, reason);
+    synchronized void add(RequestContext context, GroupRequest request, boolean isWatched) {
+        String name = Client.cut(request.group());
+        Group group = watched.get(name);
+        if (group == null && isWatched && watched.size() < MOST_WATCHED) {
+            group = Objects.requireNonNullElseGet(others.remove(name), Group::new);
+            watched.put(name, group);
+        } else if (group == null) {
+            group = request.joinsOrLeaves() && others.size() < MOST_OTHERS
+                    ? others.computeIfAbsent(name, any -> new Group())
+                    : others.get(name);
+        }
+        if (group != null) {
+            group.add(context, request);
+        }
+    }
+
+    synchronized List<NodeReport.Rebalances> report() {
+        List<NodeReport.Rebalances> all = new ArrayList<>();
+        watched.forEach((name, group) -> all.add(
+                new NodeReport.Rebalances(name, group.newEpochs, group.joinsAndLeaves, group.restless, group.reason)));
+        return all;
     }
 }

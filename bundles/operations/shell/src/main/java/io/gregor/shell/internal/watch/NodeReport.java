@@ -100,6 +100,7 @@ public record NodeReport(
     /**
      * The rebalances of a group that this broker coordinates.
      *
+     * @param count how many new epochs its members have used; with the consumer protocol, they can skip some
      * @param restless the member that has joined or left last, which need not be a watched one
      * @param reason why a member has left last; may be empty
      */

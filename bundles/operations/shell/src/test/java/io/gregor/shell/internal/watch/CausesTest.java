@@ -137,9 +137,20 @@ class CausesTest {
         assertThat(explain()).contains("cause none");
 
         IntStream.of(-1, 0).forEach(epoch -> other.accept(Requests.heartbeat("billing", epoch)));
-        assertThat(explain()).contains("cause group=billing has rebalanced 2 times", "client.id=late");
+        assertThat(explain()).contains("cause group=billing keeps rebalancing", "client.id=late");
         takeRights();
-        assertThat(explain()).contains("group=[hidden]").doesNotContain("billing", "late");
+        assertThat(explain()).contains("its group keeps").doesNotContain("billing", "late");
+    }
+
+    @Test
+    void joinsBeforeTheClientHasNamedItsGroupCountAndThoseOfOtherGroupsDoNot() {
+        AbstractRequest join = Requests.heartbeat("billing", 0);
+        IntStream.range(0, 3).forEach(i -> watch.arrived(Requests.from("late", join), join));
+        send(5, FETCH, Stage.HANDLER, 1);
+        assertThat(explain()).contains("cause none");
+
+        send(1, Requests.heartbeat("billing", 7), Stage.HANDLER, 1);
+        assertThat(explain()).contains("members joined or left 3 times");
     }
 
     @Test
