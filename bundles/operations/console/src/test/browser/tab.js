@@ -81,7 +81,13 @@ export async function apply(message, tab = page) {
 /** Checks that no text has become markup and that the page fits a phone, and saves it in light, dark and narrow if screenshots are wanted. */
 export async function look(name, tab = page) {
   const folder = process.env.CONSOLE_SCREENSHOTS;
-  const save = kind => folder && tab.screenshot({path: join(folder, `${name}-${kind}.png`), fullPage: true, clip: {x: 0, y: 0, width: 1280, height: 1500}});
+  const drawn = () => tab.waitForFunction(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
+  // A picture of the full page resizes the tab too. Each size is drawn before the next is set.
+  const save = async kind => {
+    if (!folder) return;
+    await tab.screenshot({path: join(folder, `${name}-${kind}.png`), fullPage: true, clip: {x: 0, y: 0, width: 1280, height: 1500}});
+    await drawn();
+  };
   await tab.waitForFunction(() => !document.body.textContent.includes('Asking the node'));
   assert.equal(await tab.locator(':is(main, dialog) :is(script, [onerror], i, [onclick])').count(), 0);
   await save('light');
@@ -89,10 +95,11 @@ export async function look(name, tab = page) {
   await save('dark');
   await tab.emulateMedia({colorScheme: 'light'});
   await tab.setViewportSize(PHONE);
-  await tab.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+  await drawn();
   await save('phone');
   const width = await tab.evaluate(() => document.documentElement.scrollWidth);
   await tab.setViewportSize(WIDE);
+  await drawn();
   assert.equal(width, PHONE.width, `the width of ${name} on a phone`);
 }
 

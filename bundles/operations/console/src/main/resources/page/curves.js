@@ -2,7 +2,6 @@
 
 import {h, svg} from './dom.js';
 import * as format from './format.js';
-import {isTopicId} from './journal.js';
 import {empty} from './parts.js';
 
 const WIDTH = 600;
@@ -95,7 +94,7 @@ function bunches(changes, gapMs) {
 function mark(bunch, share) {
   const title = bunch.flatMap(change => [
     `change ${change.id} by ${change.who || 'the node'} at ${format.clock(change.timeMs)}`,
-    ...change.changes.filter(one => !isTopicId(one)).map(one => `${one.key}: ${one.before ?? 'unset'} → ${one.after ?? 'unset'}`),
+    ...change.changes.map(one => `${one.key}: ${one.before ?? 'unset'} → ${one.after ?? 'unset'}`),
   ]).join('\n');
   return h('span.mark', {'data-key': bunch[0].id, title, style: {left: `${share * 100}%`}}, h('b', bunch[0].id, bunch.length > 1 && '+'));
 }

@@ -8,9 +8,6 @@ export function stateOf(result) {
   return {state, report};
 }
 
-/** The journal keeps a topic's id among the changed values, for the undo. */
-export const isTopicId = ({key, before, after}) => /^topic\/[^/]*$/.test(key) && before === after;
-
 /** The subject of such an entry is the rollout's id and title. */
 const isProgress = row => row.source === 'rollout' && !row.ofSettings && row.changes.length > 0;
 
@@ -42,8 +39,7 @@ export function changesOf(rows) {
 function merged([key, steps]) {
   const last = steps.at(-1);
   const effects = steps.filter(row => !isProgress(row));
-  const all = [...Map.groupBy((effects.length ? effects : steps).flatMap(row => row.changes), one => one.key)]
+  const changes = [...Map.groupBy((effects.length ? effects : steps).flatMap(row => row.changes), one => one.key)]
     .map(([name, own]) => ({key: name, before: own[0].before, after: own.at(-1).after}));
-  const changes = all.filter(one => !isTopicId(one));
   return {...last, key, steps, changes, who: steps[0].who, scope: steps.some(isProgress) ? 'cluster' : last.scope};
 }

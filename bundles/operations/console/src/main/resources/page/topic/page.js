@@ -46,7 +46,7 @@ export default function page(view, topic, wantedPart) {
   const panels = part.open(view, topic, sources);
   view.show(() => [
     h('section.panel', {'aria-label': 'Topic'},
-      h('div.head', crumbs('topics', topic), h('div.tools', remove(topic))),
+      h('div.head', crumbs('topics', topic), h('div.tools', sources.partitions.result && remove(topic))),
       sources.partitions.error
         ? h('p.problem', sources.partitions.error)
         : figures([...sizes(sources.partitions.result), ...rules(topic, sources.settings.result)])),
