@@ -25,7 +25,7 @@ export function commandButton(label, form) {
 /** A button whose form begins with what is set. `load` asks the node at the click, so that an edit does not bring old values back. */
 export const editButton = (label, command, load) => may(command) && h('button', {
   title: command,
-  onclick: () => load().then(open, error => show(h('form', heading(label), h('p.problem', error.message), h('div.tools', closeButton())))),
+  onclick: () => load().then(form => open({...form, load}), error => show(h('form', heading(label), h('p.problem', error.message), h('div.tools', closeButton())))),
 }, label);
 
 const wordsOf = (words, values) => (typeof words === 'function' ? words(values) : words);
@@ -37,7 +37,7 @@ function show(form) {
   dialog.showModal();
 }
 
-function open({title, about, fields: own = [], words, changes, dryRun = true, danger, confirm, draw, next}) {
+function open({title, about, fields: own = [], words, changes, dryRun = true, danger, confirm, draw, next, load}) {
   const fields = confirm ? [...own, {name: 'confirmed', label: 'Confirm', help: `Type ${confirm} to apply.`, optional: true}] : own;
   const form = h('form', {autocomplete: 'off'});
   const typed = firstValues(fields);
@@ -62,7 +62,8 @@ function open({title, about, fields: own = [], words, changes, dryRun = true, da
   form.onsubmit = async event => {
     event.preventDefault();
     const isDry = event.submitter.value === 'dry';
-    const running = change([...wordsOf(words, valuesOf(fields, typed)), ...(isDry ? ['--dry-run'] : [])]);
+    const line = [...wordsOf(words, valuesOf(fields, typed)), ...(isDry ? ['--dry-run'] : [])];
+    const running = requireUnchanged(own, load).then(() => change(line));
     redraw({running: true});
     redraw(await running.then(reply => ({...reply, applied: !isDry}), error => ({error: error.message})));
     (outcome.applied ? form.querySelector('[type=button]') : event.submitter).focus();
@@ -72,6 +73,14 @@ function open({title, about, fields: own = [], words, changes, dryRun = true, da
   };
   redraw({});
   show(form);
+}
+
+/** A form can be open for long. Its lists would then drop what somebody else has added, such as a masked field. */
+async function requireUnchanged(fields, load) {
+  const stored = all => JSON.stringify(all.map(field => field.value));
+  if (load && stored((await load()).fields) !== stored(fields)) {
+    throw new Error('Nothing was changed, because somebody else has changed this meanwhile. Close the form, and open it again.');
+  }
 }
 
 function report({running, error, result}, draw) {

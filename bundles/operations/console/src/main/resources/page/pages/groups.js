@@ -24,6 +24,9 @@ function withLag(view, spec) {
   };
 }
 
+/** A share group commits no offsets, so only its requests can be shown. */
+const groupLink = ({group, type}) => (type === 'share' ? clientLink(group, 'group') : link('groups', group));
+
 function all(view) {
   const source = view.command(['group:list'], 5000);
   const {input, fitting} = filtered(view, row => [row.group, ...row.topics].join(' '));
@@ -33,7 +36,7 @@ function all(view) {
     sortBy: 'lag',
     descending: true,
     columns: [
-      {title: 'Group', field: 'group', wrap: true, cell: row => link('groups', row.group)},
+      {title: 'Group', field: 'group', wrap: true, cell: groupLink},
       {title: 'Type', field: 'type'},
       {title: 'State', field: 'state', cell: row => badge(row.state)},
       {title: 'Topics', wrap: true, cell: row => row.topics.map(topic => [link('topics', topic), ' '])},

@@ -20,6 +20,9 @@ const replay = topic => commandButton('Replay', {
   draw: outcome,
 });
 
+const withheld = rows => rows.some(row => row.value === '(withheld)') && h('p.note',
+  'This topic is filtered on read, so only the principals in the setting filter.contracts-dead-letters.readers of the letters’ topic see their values.');
+
 export function deadLetters(view, topic, settings) {
   const draw = table(view, {
     key: row => `${row.partition} ${row.offset}`,
@@ -42,6 +45,6 @@ export function deadLetters(view, topic, settings) {
     const stored = contractOf(topic, settings.result ?? []);
     const letters = stored.mode === 'dead-letter' && stored.letters;
     if (letters !== source.letters) follow(letters);
-    return letters && panel('Dead letters', source, rows => draw(rows.toReversed()), h('span.note', 'all are in ', link('topics', letters)), replay(topic));
+    return letters && panel('Dead letters', source, rows => [draw(rows.toReversed()), withheld(rows)], h('span.note', 'all are in ', link('topics', letters)), replay(topic));
   };
 }

@@ -242,6 +242,24 @@ class ConsoleRightsIT {
     }
 
     @Test
+    void theConsoleIsNoWayAroundAGuardRailOnNewTopics() throws Exception {
+        Operator operator = new Operator(node.process().home());
+        operator.run("plugin:enable guardrails");
+        operator.run("guardrail:set few partitions=1..4 --mode refuse");
+        try {
+            assertThat(as("admin")
+                            .change("topic:create", "wide", "--partitions", "9")
+                            .body())
+                    .contains("is not created: guardrail=few");
+            operator.run("guardrail:set few --except User:admin");
+            assertThat(as("admin").change("topic:create", "wide", "--dry-run").status())
+                    .isEqualTo(200);
+        } finally {
+            operator.run("guardrail:unset few; plugin:disable guardrails");
+        }
+    }
+
+    @Test
     void describingIsNotChanging() throws IOException {
         ConsoleClient alice = as("alice");
 

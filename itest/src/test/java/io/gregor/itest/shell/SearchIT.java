@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import io.gregor.itest.shipped.Operator;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -96,6 +100,36 @@ class SearchIT {
                 assertThat(result.get("recordsLeftOut").asInt()).isZero();
             }
             assertThat(found("key", name + " --since 2999-01-01")).isEmpty();
+        }
+    }
+
+    @Test
+    void valuesOfARegistryAreDecodedAtOnceBesideOneThatOnlyLooksLikeThem() throws IOException {
+        HttpServer registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        registry.createContext("/", exchange -> {
+            boolean isKnown = exchange.getRequestURI().getPath().equals("/schemas/ids/7");
+            exchange.sendResponseHeaders(isKnown ? 200 : 404, 0);
+            new ObjectMapper()
+                    .writeValue(
+                            exchange.getResponseBody(),
+                            isKnown ? Map.of("schema", Format.AVRO.schema) : Map.of("error_code", 40403));
+        });
+        operator.run("topic:create framed");
+        try (KafkaProducer<String, String> producer = producer("acks", "all")) {
+            producer.send(new ProducerRecord<>("framed", "\0\0\0\0\6c-1"));
+            producer.send(new ProducerRecord<>("framed", "\0\0\0\0\7" + Format.AVRO.encoder.apply("c-1")));
+        }
+        assertThat(operator.run("topic:read framed")).as("without a registry").doesNotContain("not decoded");
+        registry.start();
+        try {
+            operator.run("config:set contracts.registry.url=http://127.0.0.1:"
+                    + registry.getAddress().getPort());
+
+            assertThat(found("decodedValue", "framed c-1")).containsExactly("null", "{\"customer\":\"c-1\"}");
+            assertThat(operator.run("topic:read framed")).contains("customer");
+            assertThat(operator.run("topic:search framed 42")).contains("only --where finds numbers");
+        } finally {
+            registry.stop(0);
         }
     }
 

@@ -21,6 +21,7 @@ import io.gregor.shell.internal.search.Search;
 import io.gregor.shell.internal.topic.LeadersLog;
 import io.gregor.shell.internal.topic.RecordReader;
 import io.gregor.shell.internal.topic.RecordWriter;
+import io.gregor.shell.internal.topic.RegistryDecoder;
 import io.gregor.shell.internal.topic.Topics;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -112,7 +113,7 @@ public final class RecordCommands implements CommandSet {
             details =
                     """
                     It merges the partitions by timestamp, includes the records of open and aborted transactions, and
-                    never creates the topic. If the topic has a contract, the contract decodes the keys and values. In
+                    never creates the topic. The topic's contract or the schema registry decodes keys and values. In
                     JSON, an encoding is `utf8` or `base64`, and each header has `key`, `value` and `valueEncoding`.
 
                     Keys and values are cut off at 8 KiB, but their full size is reported. At most 32 headers are shown,
@@ -133,7 +134,7 @@ public final class RecordCommands implements CommandSet {
         OptionalInt partition = words.number("--partition", 0, Integer.MAX_VALUE);
         OptionalLong from = words.longNumber("--from", 0, Long.MAX_VALUE);
         return cluster.with(
-                calls -> new RecordReader(calls, words.word(0), count, reader, decoders).read(partition, from));
+                calls -> new RecordReader(calls, words.word(0), count, reader, decoders()).read(partition, from));
     }
 
     @Command(
@@ -183,26 +184,21 @@ public final class RecordCommands implements CommandSet {
         }
         try {
             Conditions conditions = conditions(words, caller);
-            Findings findings = new Findings(
-                    topic.name(),
-                    Stream.concat(decoders.stream(), Stream.ofNullable(conditions))
-                            .toList(),
-                    filters(caller, topic.name()));
+            Findings findings = new Findings(topic.name(), decoders(), filters(caller, topic.name()));
             return EngineThread.call(() -> {
                 try (LeadersLog log = new LeadersLog(cluster::connect, topic, reader)) {
-                    return new Search(
-                                    log,
-                                    query,
-                                    words.has("--where") ? conditions : null,
-                                    findings,
-                                    Time.SYSTEM,
-                                    progress)
-                            .run();
+                    return new Search(log, query, conditions, findings, Time.SYSTEM, progress).run();
                 }
             });
         } finally {
             searches.release();
         }
+    }
+
+    private List<RecordDecoder> decoders() {
+        return Stream.<RecordDecoder>concat(
+                        decoders.stream(), Stream.ofNullable(typed).map(RegistryDecoder::new))
+                .toList();
     }
 
     /** The names in the topic's settings {@code filter.NAME.KEY}, for a user who may see those. */
@@ -215,7 +211,7 @@ public final class RecordCommands implements CommandSet {
     }
 
     private @Nullable Conditions conditions(ParsedArguments words, Caller caller) {
-        if (typed == null && !words.has("--where")) {
+        if (!words.has("--where")) {
             return null;
         }
         return new Conditions(

@@ -1,6 +1,5 @@
 package io.gregor.shell;
 
-import io.gregor.internal.dispatch.TopicGuards;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.Arguments;
@@ -13,31 +12,27 @@ import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.TopicDeletions;
+import io.gregor.shell.internal.topic.TopicRestrictions;
 import io.gregor.shell.internal.topic.Topics;
 import java.util.List;
 import java.util.TreeMap;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about the topics of the whole cluster. Shared: any thread. */
+/** Commands about the topics of the whole cluster. Immutable. */
 @Component
 public final class TopicCommands implements CommandSet {
     private final ClusterAccess cluster;
     private final TopicChanges changes;
     private final TopicDeletions deletions;
+    private final TopicRestrictions restrictions;
     private final int nodeId;
-
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    volatile List<TopicGuards> guards = List.of();
 
     /** Called by Declarative Services. */
     @Activate
@@ -45,8 +40,10 @@ public final class TopicCommands implements CommandSet {
             @Reference ClusterAccess cluster,
             @Reference TopicChanges changes,
             @Reference TopicDeletions deletions,
+            @Reference TopicRestrictions restrictions,
             @Reference NodeConfig node) {
         this.deletions = deletions;
+        this.restrictions = restrictions;
         this.changes = changes;
         this.cluster = cluster;
         this.nodeId = node.nodeId();
@@ -90,20 +87,13 @@ public final class TopicCommands implements CommandSet {
         return created;
     }
 
-    /** The request goes out as the broker's, so a filter that must judge this user would not see them. */
     private void requireMayCreate(Caller caller, String topic) {
         if (!caller.may(AclOperation.CREATE, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
             caller.require(AclOperation.CREATE, ResourceType.TOPIC, topic);
         }
-        for (TopicGuards guard : guards) {
-            caller.context()
-                    .flatMap(user -> guard.requestFilter(user.principal, ApiKeys.CREATE_TOPICS, topic))
-                    .ifPresent(filter -> {
-                        throw new IllegalArgumentException(
-                                "filter=" + filter
-                                        + " guards the creation of topics, and cannot judge a user of the console; use an Admin client");
-                    });
-        }
+        restrictions.againstCreating(caller, topic).ifPresent(reason -> {
+            throw new IllegalArgumentException("topic=" + topic + " is not created: " + reason);
+        });
     }
 
     @Command(

@@ -54,7 +54,7 @@ final class CommandCalls {
             check(command, arguments, rights);
             return command.need() == Need.LOGIN || command.need() == Need.NAMED
                     ? largeTable(command, arguments, rights)
-                    : visible(execute(command, arguments, rights), rights);
+                    : visible(command, execute(command, arguments, rights), rights);
         }
         return audit.change(command, PublicWords.of(command), call, rights, arguments -> {
             check(command, arguments, rights);
@@ -72,7 +72,7 @@ final class CommandCalls {
             throw new InterruptedIOException("the console stops");
         }
         try {
-            return visible(execute(command, arguments, rights), rights);
+            return visible(command, execute(command, arguments, rights), rights);
         } finally {
             largeTables.release();
         }
@@ -166,12 +166,24 @@ final class CommandCalls {
                 new RawValue(result.output().strip()), result.errors().lines().toList());
     }
 
-    /** The notes of a table may name any topic, so only a user who sees all gets them. */
-    private static Reply visible(Commands.Result result, Rights rights) throws IOException {
+    /** The notes of a table may name any topic, so a user under ACLs gets only those about a topic that they have named. */
+    private static Reply visible(AllowedCommand command, Commands.Result result, Rights rights) throws IOException {
         if (!rights.seesAll() && Call.JSON.readTree(result.output()) instanceof ArrayNode rows) {
-            boolean isCut = result.errors().lines().anyMatch(note -> note.startsWith(Commands.ROWS_LEFT_OUT));
-            return new Reply(new VisibleRows(rights).of(rows), isCut ? List.of(Commands.ROWS_LEFT_OUT) : List.of());
+            boolean isOfOneTopic =
+                    command.need() == Need.NAMED && command.name().startsWith("topic:");
+            List<String> notes = result.errors()
+                    .lines()
+                    .map(note -> isOfOneTopic ? note : withoutNames(note))
+                    .distinct()
+                    .toList();
+            return new Reply(new VisibleRows(rights).of(rows), notes);
         }
         return all(result);
+    }
+
+    private static String withoutNames(String note) {
+        return note.startsWith(Commands.ROWS_LEFT_OUT)
+                ? Commands.ROWS_LEFT_OUT
+                : "this may be incomplete, for example because a broker is down; the node's own user sees the reason";
     }
 }

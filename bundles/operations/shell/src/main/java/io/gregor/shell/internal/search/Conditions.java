@@ -1,8 +1,5 @@
 package io.gregor.shell.internal.search;
 
-import io.gregor.api.records.RecordDecoder;
-import io.gregor.api.schemas.BadRecordException;
-import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.Reading;
 import io.gregor.api.schemas.TypedBatch;
 import io.gregor.api.schemas.TypedRecord;
@@ -11,7 +8,6 @@ import io.gregor.api.schemas.UndecidedException;
 import io.gregor.rules.CopiedRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,23 +17,20 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /** A search's conditions on decoded fields. Owned by the thread that runs the command. */
-public final class Conditions implements RecordDecoder {
+public final class Conditions {
     private final TypedRecords typed;
     private final Reading reading;
     private final String topic;
     private final KafkaPrincipal user;
     private List<CopiedRecord> samples = List.of();
-    private boolean lacksRegistry;
 
-    /** Throws an IllegalArgumentException that says where a condition is wrong. Without any, it only decodes. */
+    /** Throws an IllegalArgumentException that says where a condition is wrong. */
     public Conditions(TypedRecords typed, List<String> texts, String topic, KafkaPrincipal user) {
         this.typed = typed;
         this.reading = Reading.OF_TOPIC.withConditions(texts);
         this.topic = topic;
         this.user = user;
-        if (!texts.isEmpty()) {
-            typed.compile(reading);
-        }
+        typed.compile(reading);
     }
 
     /** Waits for the schemas of some records. The result judges one by its index, and throws as {@link TypedRecord} does. */
@@ -68,24 +61,6 @@ public final class Conditions implements RecordDecoder {
         TypedRecords.Review review = typed.review(reading, topic, samples);
         return Stream.concat(review.mistakes().stream(), review.warnings().stream())
                 .toList();
-    }
-
-    /** Shows a value that has a registry's schema id as the conditions have read it. */
-    @Override
-    public Optional<String> decode(String ofTopic, boolean isKey, ByteBuffer bytes, List<Header> headers) {
-        if (isKey || lacksRegistry || !bytes.hasRemaining() || bytes.get(bytes.position()) != 0) {
-            return Optional.empty();
-        }
-        CopiedRecord record = copy(-1, null, bytes, headers);
-        try {
-            return Optional.of(open(List.of(record)).typed(record).json(FieldPath.Part.VALUE));
-        } catch (UndecidedException staysBytes) {
-            // Each further record would wait for it again.
-            lacksRegistry = staysBytes.why() == UndecidedException.Why.UNAVAILABLE;
-            return Optional.empty();
-        } catch (BadRecordException staysBytes) {
-            return Optional.empty();
-        }
     }
 
     private TypedBatch open(List<CopiedRecord> records) {

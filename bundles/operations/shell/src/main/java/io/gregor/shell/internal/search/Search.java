@@ -3,6 +3,7 @@ package io.gregor.shell.internal.search;
 import io.gregor.api.schemas.BadRecordException;
 import io.gregor.api.schemas.UndecidedException;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.topic.RegistryDecoder;
 import io.gregor.shell.internal.topic.TopicLog;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +43,7 @@ public final class Search {
     private final Set<Integer> silentLeaders = new HashSet<>();
 
     private Position position;
+    private boolean hasSchemaIds;
 
     /** A line of progress while the search waits for a leader; otherwise empty. */
     private String waiting = "";
@@ -84,6 +86,8 @@ public final class Search {
     private Details result(@Nullable Position next, double ratio) {
         if (conditions != null && findings.size() == 0) {
             conditions.doubts().forEach(findings::note);
+        } else if (hasSchemaIds && findings.size() == 0) {
+            findings.note("the values seem to be Avro or Protobuf, in which only --where finds numbers and enums");
         }
         return findings.result(next, ratio);
     }
@@ -184,6 +188,7 @@ public final class Search {
     private final class Judge implements Chunks.Taker {
         @Override
         public boolean take(List<Chunks.Stored> records) {
+            hasSchemaIds |= RegistryDecoder.mayHaveId(records.get(0).record().value());
             List<Record> candidates = records.stream()
                     .map(Chunks.Stored::record)
                     .filter(query.criteria())

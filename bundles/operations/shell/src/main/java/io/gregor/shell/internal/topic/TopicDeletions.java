@@ -1,11 +1,8 @@
 package io.gregor.shell.internal.topic;
 
 import io.gregor.internal.change.Journal;
-import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.rules.Names;
 import io.gregor.shared.topics.StateTopics;
 import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.LateServices;
@@ -13,7 +10,6 @@ import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.StatusException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -43,19 +39,16 @@ public final class TopicDeletions {
 
     private final Brokers brokers;
     private final NodeConfig node;
+    private final TopicRestrictions restrictions;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Journal journal;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile @Nullable LiveConfig live;
-
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    volatile List<NodeReconfigurable> parts = List.of();
-
     /** Called by Declarative Services. */
     @Activate
-    public TopicDeletions(@Reference Brokers brokers, @Reference NodeConfig node) {
+    public TopicDeletions(
+            @Reference Brokers brokers, @Reference NodeConfig node, @Reference TopicRestrictions restrictions) {
+        this.restrictions = restrictions;
         this.brokers = brokers;
         this.node = node;
     }
@@ -79,15 +72,17 @@ public final class TopicDeletions {
         String what = "topic=" + name + " " + content
                 + (use.groups.isEmpty() ? "" : " groups=" + String.join(",", use.groups));
         boolean needsForce = !use.objections.isEmpty() && !words.has("--force");
+        boolean needsYes = !Long.valueOf(0).equals(use.records.value()) && !words.has("--yes") && !words.has("--force");
         if (words.has("--dry-run")) {
-            return result(topic, use, what + " would be deleted" + (needsForce ? " only with --force" : ""), true)
+            String unless = needsYes ? " only with --yes" : "";
+            return result(topic, use, what + " would be deleted" + (needsForce ? " only with --force" : unless), true)
                     .with("change", null);
         }
         if (needsForce) {
             throw new IllegalArgumentException(
                     what + " is not deleted: " + String.join("; ", use.objections) + "; --force deletes it anyway");
         }
-        if (!Long.valueOf(0).equals(use.records.value()) && !words.has("--yes") && !words.has("--force")) {
+        if (needsYes) {
             throw new StatusException(
                     StatusException.UNCONFIRMED,
                     what + " is not deleted yet, because that cannot be undone; --yes confirms it");
@@ -109,19 +104,9 @@ public final class TopicDeletions {
         if (!node.values().getBoolean(ServerConfigs.DELETE_TOPIC_ENABLE_CONFIG)) {
             throw refusal(topic, "this node has " + DISABLED + "; change that in its file, and restart it");
         }
-        Map<String, Object> settings = new HashMap<>(LateServices.require(live, "guard rails are not known yet")
-                .current()
-                .values()
-                .originals());
-        settings.keySet().removeIf(key -> parts.stream().noneMatch(part -> part.owns(key)));
-        new NoDeleteRules(settings)
-                .refusing(caller.context().map(Names::principal).orElse(""), caller.source(), topic)
-                .ifPresent(rule -> {
-                    throw refusal(
-                            topic,
-                            "guardrail=" + rule
-                                    + " demands no-delete; exempt the topic with --except-topic of guardrail:set");
-                });
+        restrictions.againstDeleting(caller, topic).ifPresent(reason -> {
+            throw refusal(topic, reason);
+        });
     }
 
     /** By its id, so that a topic which was made again meanwhile stays. */

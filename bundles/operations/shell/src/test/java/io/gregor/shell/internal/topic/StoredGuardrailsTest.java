@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class NoDeleteRulesTest {
-    private final NoDeleteRules rules = new NoDeleteRules(Map.of(
+class StoredGuardrailsTest {
+    private final StoredGuardrails rules = new StoredGuardrails(Map.of(
             "guardrails.rule.watched", json("{'check':'no-delete'}"),
             "guardrails.rule.durable", json("{'check':'acks-all','mode':'refuse'}"),
             "guardrails.v2.kept",
@@ -14,10 +14,11 @@ class NoDeleteRulesTest {
 
     @Test
     void onlyAnEnforcedRuleThatSelectsTheCallerAndTheTopicRefuses() {
-        assertThat(rules.refusing("", "shell", "orders")).contains("kept");
-        assertThat(rules.refusing("User:alice", "console", "orders")).contains("kept");
-        assertThat(rules.refusing("User:ops", "console", "orders")).isEmpty();
-        assertThat(rules.refusing("", "shell", "orders-test")).isEmpty();
+        assertThat(rules.refusing("no-delete", "", "shell", "orders")).contains("kept");
+        assertThat(rules.refusing("no-delete", "User:alice", "console", "orders"))
+                .contains("kept");
+        assertThat(rules.refusing("no-delete", "User:ops", "console", "orders")).isEmpty();
+        assertThat(rules.refusing("no-delete", "", "shell", "orders-test")).isEmpty();
     }
 
     private static String json(String text) {
