@@ -20,6 +20,8 @@ const HEADLINES = {
   'disk': 'It waits for the disk',
   'processors': 'It waits for a network thread',
   'pauses': 'A broker stands still at times',
+  'cpu': 'A broker lacks CPU',
+  'open-transaction': 'It waits for a transaction',
   'coordinator': 'It waits for its coordinator',
   'controller': 'It waits for the controller',
   'not-reading': 'It does not read its responses',
@@ -97,6 +99,7 @@ const verdict = ({cause, because, advice}) => h('section.verdict', {class: {none
 
 const stages = result => [
   result.missing.map(line => h('p.problem', `Missing is ${line}`)),
+  result.fenced.map(broker => h('p.note', `Broker ${broker} is fenced, and was not asked.`)),
   result.stages.length ? [...Map.groupBy(result.stages, row => row.api)].map(waterfall) : empty('It has sent no request.'),
 ];
 

@@ -95,7 +95,7 @@ class ConsoleRightsIT {
 
         for (var path : bob.get("/api/openapi.json").json().get("paths").properties()) {
             boolean namesOne = path.getKey().matches("/api/(topic|group)/(?!list|lag).*");
-            String rest = path.getKey().endsWith("/delete") ? "--yes" : "a=b";
+            String rest = path.getKey().matches(".*/(create|delete)") ? "--dry-run" : "a=b";
             Reply reply = bob.send(
                     path.getValue().has("get") ? "GET" : "POST",
                     path.getKey() + (namesOne ? "?arg=orders" : ""),

@@ -235,6 +235,20 @@ class SlowClientsIT {
     }
 
     @Test
+    void openTransaction() {
+        cluster.topics().create("uncommitted", List.of(2));
+        KafkaProducer<String, String> producer = slow.producer("lazy", "transactional.id=lazy");
+        producer.initTransactions();
+        producer.beginTransaction();
+        slow.repeat(
+                100,
+                () -> producer.send(new ProducerRecord<>("uncommitted", "v")),
+                () -> producer.close(Duration.ZERO));
+        slow.consume("careful", "uncommitted", 0, "group.id=careful", "isolation.level=read_committed");
+        assertCause("careful", "an open transaction at offset=0 of partition=uncommitted-0");
+    }
+
+    @Test
     void tinyBatches() {
         KafkaProducer<String, String> producer = slow.producer("one-by-one", "linger.ms=0");
         slow.repeat(
@@ -270,7 +284,7 @@ class SlowClientsIT {
     @Test
     void topicThatDoesNotExist() {
         slow.produce("mistyped", "sonud", 200, 20);
-        assertCause("mistyped", "", "Metadata requests fail with UNKNOWN_TOPIC_OR_PARTITION");
+        assertCause("mistyped", "", "Metadata requests fail with UNKNOWN_TOPIC_OR_PARTITION, such as for topic=sonud");
     }
 
     @Test

@@ -38,7 +38,7 @@ import org.apache.felix.service.command.Descriptor;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.image.ClientQuotasImage;
+import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -103,7 +103,7 @@ public final class ClientCommands implements CommandSet, PeerOperation {
         "[--by KIND]: takes the name only as a client-id, principal, address or group; default: as any of them",
         "[--for DURATION]: how long to watch; default 10s, at most 1h"
     })
-    @JsonNames("name watchedMs brokers connections clients{clientId principal address} missing"
+    @JsonNames("name watchedMs brokers connections clients{clientId principal address} missing fenced"
             + " apis{api requests perS unfinished medianMs p99Ms failed errors} stages{api stage meanMs share detail}"
             + " causes{cause because advice}")
     public Details explain(CommandSession session, ParsedArguments words) {
@@ -114,7 +114,7 @@ public final class ClientCommands implements CommandSet, PeerOperation {
         Duration duration = words.value("--for")
                 .map(text -> Durations.upTo(caller.isOwnUser() ? LONGEST : LONGEST_OVER_HTTP, "for", text))
                 .orElse(USUAL);
-        ClientQuotasImage storedQuotas = cluster.image().clientQuotas();
+        MetadataImage image = cluster.image();
         if (!running.tryAcquire()) {
             throw new IllegalArgumentException(
                     "watches=" + MOST_AT_ONCE + " already run from this node; wait for one, or use another broker");
@@ -128,7 +128,7 @@ public final class ClientCommands implements CommandSet, PeerOperation {
                     kinds.contains(Kind.GROUP) ? members(name) : Set.of());
             ClusterWatch.Result seen =
                     watch.run(duration, text -> !caller.isOwnUser() || ProgressWaiter.show(session, text));
-            return Explanation.of(seen, caller, storedQuotas);
+            return Explanation.of(seen, caller, image);
         } finally {
             running.release();
         }

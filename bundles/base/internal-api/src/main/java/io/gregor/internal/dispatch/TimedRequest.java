@@ -4,14 +4,16 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.server.quota.ClientQuotaType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one request has spent its time. No two of the times overlap. Immutable, but for the body.
+ * Where one request has spent its time. No two of the times overlap. Immutable, but for the bodies.
  *
  * @param body null for a new API key
+ * @param response null if there is none yet, if the handler has sent bytes, or if the request is older than the watch
  * @param queueNs the wait for a handler thread
  * @param filterNs the calls and waits of each filter, by its name
  * @param handlerNs the handler's work
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record TimedRequest(
         RequestContext context,
         @Nullable AbstractRequest body,
+        @Nullable AbstractResponse response,
         long queueNs,
         Map<String, Long> filterNs,
         long handlerNs,

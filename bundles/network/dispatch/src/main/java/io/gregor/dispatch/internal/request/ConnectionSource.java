@@ -136,6 +136,7 @@ public final class ConnectionSource implements RequestSource, OutgoingResponse, 
         Send bytes = request.context().buildResponseSend(response);
         request.response().claimUnlessFiltered();
         request.response().record(response);
+        Watchers.responded(request, response);
         throttle(throttleTimeMs);
         post(Kind.SEND, bytes);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,9 @@ public final class RequestNotes {
 
     volatile @Nullable FilterTimes filterTimes;
     boolean isWatched;
+
+    @Nullable
+    AbstractResponse watchedResponse;
 
     private @Nullable Function<String, @Nullable String> closures;
     private long conversionNs;

@@ -9,13 +9,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows the requests of a role to its watchers. Without one, a request costs two reads of an empty array. A watcher that
+ * Shows the requests of a role to its watchers. Without one, a request costs a few reads of fields. A watcher that
  * throws never fails the request. Shared: any thread.
  */
 public final class Watchers {
@@ -53,10 +55,18 @@ public final class Watchers {
         }
     }
 
+    static void responded(DispatchedRequest request, @Nullable AbstractResponse response) {
+        RequestNotes notes = request.notes();
+        if (notes != null && notes.isWatched) {
+            notes.watchedResponse = response;
+        }
+    }
+
     public void completed(DispatchedRequest request) {
         for (RequestWatcher watcher : all) {
             show(request, request.times(), watcher, watcher::completed);
         }
+        responded(request, null); // a purgatory may keep a completed request for long
     }
 
     /** Reads a request that another thread has, and may therefore miss its latest step. */
@@ -86,6 +96,7 @@ public final class Watchers {
         return new TimedRequest(
                 request.context(),
                 request.parsedBody(),
+                notes == null ? null : notes.watchedResponse,
                 times.requestQueueNs(),
                 filters.byFilterNs(),
                 times.localNs() - filters.localNs(),

@@ -166,14 +166,14 @@ final class CommandCalls {
                 new RawValue(result.output().strip()), result.errors().lines().toList());
     }
 
-    /** The notes of a table may name any topic, so a user under ACLs gets only those about a topic that they have named. */
+    /** The notes of a table may name any topic, so a user under ACLs gets only those about listeners or one topic. */
     private static Reply visible(AllowedCommand command, Commands.Result result, Rights rights) throws IOException {
         if (!rights.seesAll() && Call.JSON.readTree(result.output()) instanceof ArrayNode rows) {
-            boolean isOfOneTopic =
-                    command.need() == Need.NAMED && command.name().startsWith("topic:");
+            boolean isHarmless = command.name().equals("listener:list")
+                    || (command.need() == Need.NAMED && command.name().startsWith("topic:"));
             List<String> notes = result.errors()
                     .lines()
-                    .map(note -> isOfOneTopic ? note : withoutNames(note))
+                    .map(note -> isHarmless ? note : withoutNames(note))
                     .distinct()
                     .toList();
             return new Reply(new VisibleRows(rights).of(rows), notes);

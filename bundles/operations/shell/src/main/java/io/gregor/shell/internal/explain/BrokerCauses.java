@@ -5,28 +5,21 @@ import static io.gregor.shell.internal.explain.Phrases.percent;
 import static io.gregor.shell.internal.explain.Phrases.who;
 import static io.gregor.shell.internal.explain.Phrases.word;
 
-import io.gregor.shell.internal.Caller;
-import io.gregor.shell.internal.QuotaPrecedence;
 import io.gregor.shell.internal.explain.Finding.Cause;
 import io.gregor.shell.internal.output.Cell;
-import io.gregor.shell.internal.watch.Client;
+import io.gregor.shell.internal.watch.ClusterWatch;
 import io.gregor.shell.internal.watch.NodeReport;
 import io.gregor.shell.internal.watch.NodeReport.Load;
+import io.gregor.shell.internal.watch.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.image.ClientQuotasImage;
 
 /** Says what is behind the time that requests spend in a broker. Immutable. */
-record BrokerCauses(Caller user, ClientQuotasImage quotas) {
+record BrokerCauses(ClusterWatch.Result seen, QuotaCauses quotas) {
     /** Requests wait for threads that are busier than this. */
     private static final double BUSY_RATIO = 0.7;
 
@@ -36,7 +29,8 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
     private static final double PAUSED_SHARE = 0.2;
 
     /** A pause comes first, because it lengthens whichever stage a request happens to be in. */
-    Stream<Finding> of(Map<Integer, NodeReport> reports) {
+    Stream<Finding> all() {
+        Map<Integer, NodeReport> reports = seen.reports();
         List<Finding> found = new ArrayList<>();
         reports.forEach((broker, report) -> pauses(broker, report).ifPresent(found::add));
         Delay.noticed(reports).forEach(delay -> found.add(of(delay)));
@@ -55,6 +49,12 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
 
     private Finding of(Delay delay) {
         Load load = delay.report().load();
+        if (load.lacksCpu() && waitsForIdleThreads(delay.spent().stage(), load)) {
+            return new Finding(
+                    Cause.CPU,
+                    "a lack of CPU on the machine " + delay.effect(),
+                    "give the broker more cores, or move other programs away; more threads would not help");
+        }
         return switch (delay.spent().stage()) {
             case REQUEST_QUEUE -> handlerThreads(delay, load);
             case FILTER -> filter(delay);
@@ -64,7 +64,7 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
                 new Finding(
                         Cause.COORDINATOR,
                         "the coordinator's wait for its log " + delay.effect(),
-                        "look for a slow follower of __consumer_offsets or __transaction_state with `replica:list --problems`");
+                        "look for a slow follower of the internal topics with `replica:list --problems`");
             case CONTROLLER ->
                 new Finding(
                         Cause.CONTROLLER,
@@ -85,7 +85,7 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
                         .orElseGet(() -> new Finding(
                                 Cause.UNKNOWN,
                                 "cannot tell why the wait for a network thread " + delay.effect(),
-                                tune(delay.broker()) + cpu(load)));
+                                tune(delay.broker())));
             case SENDING ->
                 processors(delay.broker(), load, SATURATED_RATIO, delay.effect())
                         .orElseGet(
@@ -94,8 +94,14 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
                                         who(delay.worst()) + " does not read its responses in time, which "
                                                 + delay.effect(),
                                         "have it poll more often, with less work for each record or a lower max.poll.records; if it does poll, check its network"));
-            case THROTTLE -> quota(delay);
+            case THROTTLE -> quotas.of(delay);
         };
+    }
+
+    private static boolean waitsForIdleThreads(Stage stage, Load load) {
+        NodeReport.Processor processor = load.processor();
+        return (stage == Stage.REQUEST_QUEUE && load.handlerBusyRatio() < BUSY_RATIO)
+                || (stage == Stage.RESPONSE_QUEUE && (processor == null || processor.busyRatio() < BUSY_RATIO));
     }
 
     private static Finding filter(Delay delay) {
@@ -104,7 +110,8 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
                 Cause.FILTER,
                 "filter=" + filter + " " + delay.effect(),
                 "`filter:list " + word(filter)
-                        + "` names its plugin; check that plugin's rules and the service that it calls, or remove it");
+                        + "` names its plugin; check that plugin's rules and the service that it calls, or remove it",
+                filter);
     }
 
     private static Finding handlerThreads(Delay delay, Load load) {
@@ -135,7 +142,7 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
     }
 
     /** Sound followers are awaited too, but only briefly. */
-    private static Finding followers(Delay delay) {
+    private Finding followers(Delay delay) {
         Map<Integer, Long> awaited = delay.report().writes().awaited();
         long most = awaited.values().stream().mapToLong(Long::longValue).max().orElse(0);
         List<Integer> slow = awaited.entrySet().stream()
@@ -148,6 +155,12 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
                     Cause.UNKNOWN,
                     "cannot tell which wait " + delay.effect() + ", because no follower was behind",
                     "look for partitions under their minimum ISR with `replica:list --problems`; a transactional producer also waits for its coordinator");
+        }
+        if (slow.size() == 1 && seen.missing().containsKey(slow.get(0))) {
+            return new Finding(
+                    Cause.FOLLOWER,
+                    "the follower on broker " + slow.get(0) + " " + delay.effect(),
+                    "it has not reported either, so see in `node:list` whether it runs; writes go on once it has left the ISR");
         }
         if (slow.size() == 1) {
             return new Finding(
@@ -189,42 +202,11 @@ record BrokerCauses(Caller user, ClientQuotasImage quotas) {
                 "check its garbage collections, its container's CPU limit, and swapping"));
     }
 
-    private Finding quota(Delay delay) {
-        String key = delay.spent().detail();
-        Client client = delay.worst();
-        ClientQuotaEntity entity = new QuotaPrecedence(quotas)
-                .entity(key, client.user(), client.id())
-                .orElse(null);
-        if (entity == null) {
-            return new Finding(
-                    Cause.QUOTA,
-                    "a plugin or a quota that no longer exists throttles " + who(client) + ", which " + delay.effect(),
-                    "see `guardrail:list` and `fault:list` if those plugins are enabled, and client.quota.callback.class");
-        }
-        if (!user.may(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
-            return new Finding(Cause.QUOTA, "the quota " + key + " " + delay.effect(), "ask an operator to raise it");
-        }
-        double value =
-                Objects.requireNonNull(quotas.entities().get(entity)).quotas().getOrDefault(key, 0.0);
-        return new Finding(
-                Cause.QUOTA,
-                "the quota " + key + "=" + QuotaPrecedence.value(value) + " of " + QuotaPrecedence.name(entity) + " "
-                        + delay.effect(),
-                "raise it, for example with `quota:set " + key + "=" + QuotaPrecedence.value(2 * value)
-                        + options(entity, client) + "`");
-    }
-
-    /** Names the client instead of a default, which would raise the quota of all. */
-    private static String options(ClientQuotaEntity entity, Client client) {
-        return (entity.entries().containsKey(ClientQuotaEntity.USER) ? " --user " + word(client.user()) : "")
-                + (entity.entries().containsKey(ClientQuotaEntity.CLIENT_ID) ? " --client " + word(client.id()) : "");
-    }
-
     private static String tune(int broker) {
         return "run `tune:show` on broker " + broker;
     }
 
     private static String cpu(Load load) {
-        return load.lacksCpu() ? "; its machine is also short of CPU" : "";
+        return load.lacksCpu() ? "; but first see to its machine, which is short of CPU" : "";
     }
 }

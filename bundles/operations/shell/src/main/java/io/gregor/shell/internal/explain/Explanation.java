@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.image.ClientQuotasImage;
+import org.apache.kafka.image.MetadataImage;
 
 /** The output of {@code client:explain}. Immutable. */
 public final class Explanation {
@@ -40,7 +40,7 @@ public final class Explanation {
     private Explanation() {}
 
     /** Leaves out the names and values that the user may not see. */
-    public static Details of(ClusterWatch.Result seen, Caller user, ClientQuotasImage quotas) {
+    public static Details of(ClusterWatch.Result seen, Caller user, MetadataImage image) {
         Details out = new Details(LABEL_WIDTH);
         addClients(out, seen);
         List<ApiTotal> apis = ApiTotal.of(seen.reports().values());
@@ -49,7 +49,7 @@ public final class Explanation {
             out.printLines("\n" + requests.text() + "\n\n" + stages(shown(apis)).text());
         }
         out.with("apis", requests).with("stages", stages(apis)).print("");
-        List<Finding> findings = Verdict.of(seen, user, quotas);
+        List<Finding> findings = Verdict.of(seen, user, image);
         List<Details> causes = new ArrayList<>();
         for (Finding finding : findings) {
             out.line(causes.isEmpty() ? "cause" : "also", finding.because()).line("advice", finding.advice());
@@ -97,7 +97,12 @@ public final class Explanation {
                 .map(broker -> "broker " + broker.getKey() + ": " + broker.getValue())
                 .toList();
         missing.forEach(line -> out.line("missing", line));
-        out.with("missing", missing);
+        out.with("missing", missing).with("fenced", seen.fenced());
+        seen.fenced()
+                .forEach(broker -> out.line("fenced", "broker " + broker + " serves no clients, and was not asked"));
+        if (clients.stream().map(Client::id).distinct().count() > 1) {
+            out.line("note", "these clients are added up, which can hide the cause of a single one");
+        }
     }
 
     private static Table requests(List<ApiTotal> apis) {

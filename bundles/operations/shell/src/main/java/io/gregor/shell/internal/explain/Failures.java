@@ -3,7 +3,6 @@ package io.gregor.shell.internal.explain;
 import static io.gregor.shell.internal.explain.Phrases.count;
 import static io.gregor.shell.internal.explain.Phrases.word;
 
-import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.explain.Finding.Cause;
 import io.gregor.shell.internal.watch.NodeReport;
 import io.gregor.shell.internal.watch.NodeReport.Api;
@@ -13,11 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/** Finds errors that make a client retry or give up. Immutable. */
-record Failures(Caller user) {
+/** Finds what keeps a client from getting on: errors, and transactions that do not end. Immutable. */
+record Failures(Names names) {
     /** A change of leaders or a new topic causes errors for a shorter time. */
     private static final int LASTING_SECONDS = 3;
 
@@ -48,21 +48,52 @@ record Failures(Caller user) {
                     "principal=" + principal + " may not WRITE any topic, so " + effect,
                     "allow its topic with `acl:add " + word(principal) + " producer topic:NAME`");
         }
-        String name = user.may(AclOperation.DESCRIBE, denial.type(), denial.name()) ? denial.name() : "[hidden]";
-        String type = denial.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String name = names.of(denial.type(), denial.name());
+        String type = denial.type().name().toLowerCase(Locale.ROOT);
         String resource = denial.type() == ResourceType.CLUSTER ? type : type + ":" + name;
-        String words = word(principal) + " " + denial.operation() + " " + word(resource);
+        AclOperation needed = needed(api, denial);
+        String words = word(principal) + " " + needed + " " + word(resource);
         return new Finding(
                 Cause.ACL,
                 "principal=" + principal + " may not " + denial.operation() + " " + resource + ", so " + effect,
                 "`acl:test " + words + "` says why, and `acl:add " + words + "` allows it"
-                        + (denial.operation() == AclOperation.DESCRIBE
+                        + (needed == AclOperation.DESCRIBE
                                 ? "; give READ to a consumer or WRITE to a producer instead, which include DESCRIBE"
                                 : ""));
     }
 
+    /** Finding a coordinator needs only DESCRIBE, and the client's next request would fail with that. */
+    private static AclOperation needed(Api api, Denial denial) {
+        if (api.key() != ApiKeys.FIND_COORDINATOR.id || denial.operation() != AclOperation.DESCRIBE) {
+            return denial.operation();
+        }
+        return denial.type() == ResourceType.GROUP ? AclOperation.READ : AclOperation.WRITE;
+    }
+
+    Stream<Finding> openTransaction(NodeReport report) {
+        return Stream.ofNullable(report.reads().blocked())
+                .filter(blocked -> blocked.ns() >= LASTING_SECONDS * Phrases.NS_PER_S)
+                .map(blocked -> new Finding(
+                        Cause.OPEN_TRANSACTION,
+                        "an open transaction at offset=" + blocked.offset() + " of partition="
+                                + names.of(blocked.topic()) + "-" + blocked.partition() + " has kept "
+                                + count(blocked.records(), "record")
+                                + " from this read_committed consumer for at least "
+                                + Phrases.time((double) blocked.ns()),
+                        "find its producer with `transaction:list state=Ongoing` on each broker;"
+                                + " have that commit sooner, or lower its transaction.timeout.ms"));
+    }
+
+    private String topic(ApiTotal api) {
+        return api.parts().stream()
+                .flatMap(part -> Stream.ofNullable(part.failingTopic()))
+                .findAny()
+                .map(topic -> ", such as for topic=" + names.of(topic))
+                .orElse("");
+    }
+
     /** Clients send some requests to any broker, so the brokers' counts are added. */
-    static Stream<Finding> errors(List<ApiTotal> apis) {
+    Stream<Finding> errors(List<ApiTotal> apis) {
         return apis.stream()
                 .filter(api -> api.sum(Api::failed) >= FAILING_SHARE * api.sum(Api::requests)
                         && api.parts().stream().anyMatch(part -> part.failingSeconds() >= LASTING_SECONDS))
@@ -73,7 +104,7 @@ record Failures(Caller user) {
                         .map(error -> new Finding(
                                 Cause.ERRORS,
                                 error.getValue() + " of " + count(api.sum(Api::requests), api.name() + " request")
-                                        + " fail with " + error.getKey(),
+                                        + " fail with " + error.getKey() + topic(api),
                                 advice(error.getKey()))));
     }
 

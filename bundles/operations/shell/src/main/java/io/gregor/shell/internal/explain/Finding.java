@@ -7,8 +7,13 @@ import java.util.Locale;
  *
  * @param because the cause in one sentence
  * @param advice the command or client setting that helps
+ * @param subject tells findings of one kind apart, such as two filters
  */
-record Finding(Cause cause, String because, String advice) {
+record Finding(Cause cause, String because, String advice, String subject) {
+    Finding(Cause cause, String because, String advice) {
+        this(cause, because, advice, "");
+    }
+
     /** The kinds of answers, which programs get in lower case with dashes. */
     enum Cause {
         ACL,
@@ -22,6 +27,8 @@ record Finding(Cause cause, String because, String advice) {
         DISK,
         PROCESSORS,
         PAUSES,
+        CPU,
+        OPEN_TRANSACTION,
         COORDINATOR,
         CONTROLLER,
         NOT_READING,

@@ -5,20 +5,18 @@ import static io.gregor.shell.internal.explain.Phrases.count;
 import static io.gregor.shell.internal.explain.Phrases.number;
 import static io.gregor.shell.internal.explain.Phrases.who;
 
-import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.explain.Finding.Cause;
 import io.gregor.shell.internal.watch.Client;
 import io.gregor.shell.internal.watch.NodeReport;
 import io.gregor.shell.internal.watch.NodeReport.Api;
 import io.gregor.shell.internal.watch.NodeReport.Rebalances;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -26,6 +24,9 @@ import org.apache.kafka.common.resource.ResourceType;
 final class Habits {
     /** One member that comes or goes is no habit, and its cooperative rebalance has two rounds. */
     private static final int FEWEST_REBALANCES = 3;
+
+    /** In the reason with which the Java consumer leaves. That happens again with its next records. */
+    private static final String EXCEEDED_POLL_INTERVAL = "poll timeout";
 
     private static final double FEW_RECORDS = 2;
     private static final double FEW_BYTES = 4_096;
@@ -41,13 +42,17 @@ final class Habits {
 
     private Habits() {}
 
-    static Stream<Finding> rebalances(NodeReport report, Caller user) {
+    static Stream<Finding> rebalances(NodeReport report, Names names) {
         long fewest = Math.max(FEWEST_REBALANCES, TimeUnit.NANOSECONDS.toMinutes(report.watchedNs()));
         return report.groups().stream()
-                .filter(group -> Math.max(group.count(), group.joinsAndLeaves()) >= fewest)
+                .filter(group -> Math.max(group.count(), group.joinsAndLeaves()) >= fewest
+                        || group.reason().contains(EXCEEDED_POLL_INTERVAL))
+                .filter(group -> report.denials().values().stream()
+                        .noneMatch(denial -> denial.type() == ResourceType.GROUP
+                                && denial.name().equals(group.group())))
                 .map(group -> new Finding(
                         Cause.REBALANCES,
-                        user.may(AclOperation.DESCRIBE, ResourceType.GROUP, group.group())
+                        names.isVisible(ResourceType.GROUP, group.group())
                                 ? "group=" + group.group() + " keeps rebalancing: " + evidence(group)
                                 : "its group keeps rebalancing",
                         "if a member takes too long between polls, raise its max.poll.interval.ms or lower its"
@@ -97,16 +102,14 @@ final class Habits {
                 .summaryStatistics();
     }
 
-    /** Each connection begins with ApiVersions. Clients that merely start keep most of their connections. */
-    static Optional<Finding> reconnects(Collection<NodeReport> reports, List<ApiTotal> apis) {
+    /** Clients that merely start keep most of their connections. */
+    static Optional<Finding> reconnects(Collection<NodeReport> reports, Duration watched) {
         long open = reports.stream()
                 .mapToLong(report -> report.load().connections())
                 .sum();
-        return apis.stream()
-                .filter(api -> api.name().equals(ApiKeys.API_VERSIONS.name) && api.perS() >= 1)
-                .map(api -> api.sum(Api::connections))
-                .filter(opened -> opened >= MANY_CONNECTS + 2 * open)
-                .findAny()
+        return Optional.of(
+                        reports.stream().mapToLong(NodeReport::usedConnections).sum())
+                .filter(opened -> opened >= Math.max(MANY_CONNECTS, watched.toSeconds()) + 2 * open)
                 .map(
                         opened -> new Finding(
                                 Cause.RECONNECTS,

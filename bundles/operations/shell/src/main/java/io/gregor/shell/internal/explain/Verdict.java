@@ -13,31 +13,38 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.image.ClientQuotasImage;
+import org.apache.kafka.image.MetadataImage;
 
 /** Puts the causes in order, or says that there is none. Immutable. */
 final class Verdict {
     private static final int FEWEST_REQUESTS = 3;
+    private static final Set<String> FETCHES = Set.of(ApiKeys.FETCH.name, ApiKeys.SHARE_FETCH.name);
 
     private Verdict() {}
 
-    /** At least one finding, and at most one of each kind. What stops a client comes before what delays it. */
-    static List<Finding> of(ClusterWatch.Result seen, Caller user, ClientQuotasImage quotas) {
+    /** At least one finding, and none twice. What stops a client comes before what delays it. */
+    static List<Finding> of(ClusterWatch.Result seen, Caller user, MetadataImage image) {
+        Names names = new Names(user, image);
+        Failures failures = new Failures(names);
+        QuotaCauses quotas = new QuotaCauses(user, image.clientQuotas());
         Collection<NodeReport> reports = seen.reports().values();
         List<ApiTotal> apis = ApiTotal.of(reports);
-        Map<Cause, Finding> found = new LinkedHashMap<>();
+        Map<String, Finding> found = new LinkedHashMap<>();
         Stream.of(
-                        reports.stream().flatMap(new Failures(user)::missingAcls),
-                        reports.stream().flatMap(report -> Habits.rebalances(report, user)),
-                        new BrokerCauses(user, quotas).of(seen.reports()),
-                        Failures.errors(apis),
-                        Habits.reconnects(reports, apis).stream(),
+                        reports.stream().flatMap(failures::missingAcls),
+                        reports.stream().flatMap(failures::openTransaction),
+                        reports.stream().flatMap(report -> Habits.rebalances(report, names)),
+                        new BrokerCauses(seen, quotas).all(),
+                        reports.stream().flatMap(quotas::ofConnections),
+                        failures.errors(apis),
+                        Habits.reconnects(reports, seen.duration()).stream(),
                         Habits.tinyBatches(reports).stream())
                 .flatMap(findings -> findings)
                 .sorted(Comparator.comparing(finding -> finding.cause() == Cause.UNKNOWN))
-                .forEachOrdered(finding -> found.putIfAbsent(finding.cause(), finding));
+                .forEachOrdered(finding -> found.putIfAbsent(finding.cause() + finding.subject(), finding));
         return found.isEmpty() ? List.of(withoutCause(seen, apis)) : List.copyOf(found.values());
     }
 
@@ -72,22 +79,56 @@ final class Verdict {
             return new Finding(
                     Cause.UNKNOWN,
                     "cannot tell from " + count(requests, "request"),
-                    "watch longer with `--for 1m`; if it has work to do, it is held up before it sends");
+                    "watch longer with `--for 1m`; if it has work to do, it is held up before it sends"
+                            + waitsOfFetches(reports));
         }
         ApiTotal main = Collections.max(apis, Comparator.comparingDouble(ApiTotal::perS));
         return new Finding(
                 Cause.NONE,
                 "none in the brokers, which answer its " + main.name() + " requests in " + time(main.percentileNs(50))
                         + " (median)",
-                "look at the application and its network" + hint(main.name()));
+                advice(seen, apis, main));
     }
 
-    private static String hint(String api) {
-        if (api.equals(ApiKeys.PRODUCE.name)) {
-            return "; a producer that waits after each record also waits linger.ms each time";
+    private static String advice(ClusterWatch.Result seen, List<ApiTotal> apis, ApiTotal main) {
+        String elsewhere = "look at the application and its network";
+        if (main.name().equals(ApiKeys.PRODUCE.name)) {
+            return elsewhere + "; a producer that waits after each record also waits linger.ms each time";
         }
-        return api.equals(ApiKeys.FETCH.name)
-                ? "; a long poll ends as soon as there are fetch.min.bytes of records"
-                : "";
+        List<NodeReport.Api> fetches = apis.stream()
+                .filter(api -> FETCHES.contains(api.name()))
+                .flatMap(api -> api.parts().stream())
+                .toList();
+        long count = fetches.stream().mapToLong(NodeReport.Api::timed).sum();
+        long fetchingNs = fetches.stream()
+                .flatMap(api -> api.stages().stream())
+                .mapToLong(NodeReport.StageTime::ns)
+                .sum();
+        boolean isConsumer =
+                count > 0 || apis.stream().anyMatch(api -> api.name().endsWith(ApiKeys.HEARTBEAT.name));
+        if (isConsumer
+                && count < seen.duration().toSeconds()
+                && 2 * fetchingNs < seen.duration().toNanos()) {
+            return "it has fetched only " + count(count, "time")
+                    + ", so it is busy with its records, is paused, or has no partition;"
+                    + " if `group:lag` grows, speed up the processing or add consumers";
+        }
+        return elsewhere + waitsOfFetches(seen.reports().values());
+    }
+
+    private static String waitsOfFetches(Collection<NodeReport> reports) {
+        String forBytes = reports.stream()
+                .map(NodeReport::reads)
+                .filter(reads -> reads.minBytes() > 1)
+                .findAny()
+                .map(reads -> "; it asks the brokers to hold records back until there are fetch.min.bytes="
+                        + reads.minBytes() + ", for up to fetch.max.wait.ms=" + reads.maxWaitMs())
+                .orElse("");
+        boolean isReadCommitted =
+                reports.stream().anyMatch(report -> report.reads().readCommitted());
+        return forBytes
+                + (isReadCommitted
+                        ? "; if it gets no records at all, look for an old transaction with `transaction:list` on each broker"
+                        : "");
     }
 }

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.watch;
 
 import io.gregor.internal.dispatch.TimedRequest;
+import io.gregor.shared.messages.TopicFields;
 import io.gregor.shell.internal.QuotaPrecedence;
 import io.gregor.shell.internal.watch.NodeReport.StageTime;
 import java.nio.ByteBuffer;
@@ -20,14 +21,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.ShareFetchRequest;
 import org.apache.kafka.server.quota.ClientQuotaType;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the watched requests of one API. Guarded by the lock of its {@link ClientWatch}. */
 final class ApiTally {
-    private static final int MOST_CONNECTIONS = 10_000;
+    static final int MOST_CONNECTIONS = 10_000;
     private static final int PRECISE_DIGITS = 2;
 
     /** A client that takes 10 MB a second does read, however large its response is. */
@@ -48,6 +51,7 @@ final class ApiTally {
     private long requests;
     private long unfinished;
     private long failed;
+    private NodeReport.@Nullable Topic failingTopic;
     private int failingSeconds;
     private long lastFailingSecond = Long.MIN_VALUE;
 
@@ -74,7 +78,9 @@ final class ApiTally {
     boolean addCompleted(TimedRequest request, LongSupplier clockNs) {
         requests++;
         addTimes(request);
-        if (!HARMLESS.containsAll(request.errors())) {
+        // Such a response has the errors of topics that the client does not use.
+        boolean isOfAllTopics = request.body() instanceof MetadataRequest metadata && metadata.isAllTopics();
+        if (!isOfAllTopics && !HARMLESS.containsAll(request.errors())) {
             failed++;
             request.errors().stream()
                     .filter(error -> !HARMLESS.contains(error))
@@ -82,8 +88,19 @@ final class ApiTally {
             long second = TimeUnit.NANOSECONDS.toSeconds(clockNs.getAsLong());
             failingSeconds += second == lastFailingSecond ? 0 : 1;
             lastFailingSecond = second;
+            failingTopic = onlyTopic(request.body());
         }
         return connections.size() < MOST_CONNECTIONS && connections.add(request.context().connectionId);
+    }
+
+    /** A Fetch in a session names only some of its topics. */
+    private static NodeReport.@Nullable Topic onlyTopic(@Nullable AbstractRequest body) {
+        TopicFields<?, ?> fields = body == null || body instanceof FetchRequest ? null : TopicFields.of(body);
+        if (body == null || fields == null) {
+            return null;
+        }
+        var topics = fields.request().map(body.data(), NodeReport.Topic::of);
+        return topics.size() == 1 ? topics.get(0) : null;
     }
 
     void addUnfinished(TimedRequest request) {
@@ -171,6 +188,7 @@ final class ApiTally {
                 failed,
                 Map.copyOf(errors),
                 failingSeconds,
+                failingTopic,
                 Base64.getEncoder().encodeToString(Arrays.copyOf(encoded.array(), size)),
                 times);
     }

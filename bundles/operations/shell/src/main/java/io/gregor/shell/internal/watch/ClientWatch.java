@@ -5,6 +5,7 @@ import io.gregor.internal.dispatch.RequestWatcher;
 import io.gregor.internal.dispatch.TimedRequest;
 import io.gregor.shell.internal.watch.NodeReport.Denial;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.cache.Cache;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
@@ -52,6 +54,12 @@ final class ClientWatch implements RequestWatcher {
 
     @GuardedBy("this")
     private final Set<Client> clients = new LinkedHashSet<>();
+
+    @GuardedBy("this")
+    private final Set<String> connections = new HashSet<>();
+
+    @GuardedBy("this")
+    private final ReadTally reads = new ReadTally();
 
     /** By connection and type of resource. Only the response tells whether a denial has mattered. */
     @GuardedBy("this")
@@ -104,9 +112,11 @@ final class ClientWatch implements RequestWatcher {
 
     @Override
     public synchronized void completed(TimedRequest request) {
-        if (api(request).addCompleted(request, clockNs)) {
+        if (api(request).addCompleted(request, clockNs) && connections.size() < ApiTally.MOST_CONNECTIONS) {
+            connections.add(request.context().connectionId);
             add(Client.of(request.context()));
         }
+        addRead(request);
         for (Errors error : request.errors()) {
             ResourceType type = AUTHORIZATION_ERRORS.get(error);
             Denial denial = type == null ? null : lastDenials.get(Map.entry(request.context().connectionId, type));
@@ -119,7 +129,8 @@ final class ClientWatch implements RequestWatcher {
     /** Counts a request that outlasts the watch. */
     synchronized void unfinished(TimedRequest request) {
         add(Client.of(request.context()));
-        if (ApiTally.latencyNs(request) >= HELD_UP_NS) {
+        addRead(request);
+        if (Math.max(ApiTally.latencyNs(request), request.remoteNs()) >= HELD_UP_NS) {
             api(request).addUnfinished(request);
         }
     }
@@ -144,14 +155,23 @@ final class ClientWatch implements RequestWatcher {
         }
     }
 
+    @GuardedBy("this")
+    private void addRead(TimedRequest request) {
+        if (request.body() instanceof FetchRequest fetch) {
+            reads.add(fetch, request.response(), clockNs);
+        }
+    }
+
     synchronized NodeReport report(NodeReport.Load load) {
         return new NodeReport(
                 Math.max(1, clockNs.getAsLong() - beganNs),
+                connections.size(),
                 List.copyOf(clients),
                 apis.entrySet().stream()
                         .map(api -> api.getValue().report(api.getKey()))
                         .toList(),
                 writes.report(),
+                reads.report(),
                 groups.report(),
                 Map.copyOf(denials),
                 selection.members(),

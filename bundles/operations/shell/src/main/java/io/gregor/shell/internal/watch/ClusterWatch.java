@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -42,17 +43,20 @@ public final class ClusterWatch {
     private final Map<Integer, CompletableFuture<byte[]>> calls = new HashMap<>();
     private final SortedMap<Integer, NodeReport> reports = new TreeMap<>();
     private final SortedMap<Integer, String> missing = new TreeMap<>();
+    private final Set<Integer> fenced = new TreeSet<>();
 
     /**
      * What the brokers have seen. Immutable.
      *
      * @param missing why a broker's report is absent or incomplete
+     * @param fenced the brokers that were not asked
      */
     public record Result(
             String name,
             Duration duration,
             SortedMap<Integer, NodeReport> reports,
-            SortedMap<Integer, String> missing) {}
+            SortedMap<Integer, String> missing,
+            Set<Integer> fenced) {}
 
     public ClusterWatch(Supplier<Peers> peers, Time time, String name, Set<Kind> kinds, Set<Member> members) {
         this.peers = peers;
@@ -92,7 +96,7 @@ public final class ClusterWatch {
                                 + DurationText.text(TimeUnit.NANOSECONDS.toMillis(report.watchedNs())));
             }
         });
-        return new Result(name, duration, reports, missing);
+        return new Result(name, duration, reports, missing, fenced);
     }
 
     /** A fenced broker serves no clients. One that is fenced meanwhile is asked on. */
@@ -101,7 +105,10 @@ public final class ClusterWatch {
         Peers current = peers.get();
         for (ClusterNode node : current.nodes()) {
             boolean wasAsked = reports.containsKey(node.id()) || missing.containsKey(node.id());
-            if (node.roles().contains(Role.BROKER) && (!node.isFenced() || wasAsked)) {
+            if (node.isFenced() && !wasAsked) {
+                fenced.add(node.id());
+            } else if (node.roles().contains(Role.BROKER)) {
+                fenced.remove(node.id());
                 calls.computeIfAbsent(
                         node.id(), target -> current.call(target, WatchCall.OPERATION, payload, CALL_LIMIT));
                 missing.putIfAbsent(node.id(), "it has not answered");

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one broker has seen of a client. It travels as JSON, so the names of the components are a protocol. Immutable.
  *
+ * @param usedConnections those with a completed request, including closed ones
  * @param clients some of the senders
  * @param denials for each authorization error, the last right that was denied to a request with it
  * @param members the known members of the watched group
  */
 public record NodeReport(
         long watchedNs,
+        int usedConnections,
         List<Client> clients,
         List<Api> apis,
         Writes writes,
+        Reads reads,
         List<Rebalances> groups,
         Map<String, Denial> denials,
         Set<WatchCall.Member> members,
@@ -39,6 +43,7 @@ public record NodeReport(
      * @param connections on how many connections they came
      * @param errors how many responses had each error
      * @param failingSeconds in how many seconds there was an error
+     * @param failingTopic that of the last failed request, if it had only one
      * @param histogram see {@link #latenciesUs}
      */
     public record Api(
@@ -49,6 +54,7 @@ public record NodeReport(
             long failed,
             Map<String, Long> errors,
             int failingSeconds,
+            @Nullable Topic failingTopic,
             String histogram,
             List<StageTime> stages) {
 
@@ -105,6 +111,19 @@ public record NodeReport(
      * @param reason why a member has left last; may be empty
      */
     public record Rebalances(String group, int count, int joinsAndLeaves, @Nullable Client restless, String reason) {}
+
+    /** The largest values that the Fetch requests have asked for, and their longest wait for a transaction. */
+    public record Reads(int minBytes, int maxWaitMs, boolean readCommitted, @Nullable Blocked blocked) {}
+
+    /** For {@code ns}, a transaction that begins at {@code offset} has kept so many records from a consumer. */
+    public record Blocked(Topic topic, int partition, long offset, long records, long ns) {}
+
+    /** A message has either the id or the name. */
+    public record Topic(String id, String name) {
+        static Topic of(Uuid id, @Nullable String name) {
+            return new Topic(id.toString(), name == null ? "" : Client.cut(name));
+        }
+    }
 
     /** A right that a client lacks. */
     public record Denial(Client client, AclOperation operation, ResourceType type, String name) {}

@@ -22,11 +22,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.metadata.ClientQuotaRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.image.ClientQuotasImage;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.metadata.MetadataCache;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +54,8 @@ class CausesTest {
     private final SortedMap<Integer, String> missing = new TreeMap<>();
     private NodeReport.Processor processor = new NodeReport.Processor("PLAINTEXT", 3, 40, 0.2);
     private Caller user = new Caller("owner");
+    private MetadataImage image = MetadataImage.EMPTY;
+    private boolean lacksCpu;
     private long flushMs;
     private long pausedMs;
 
@@ -99,6 +112,8 @@ class CausesTest {
 
         await(90, Set.of(3));
         assertThat(explain()).contains("cause the follower on broker 3 delays");
+        missing.put(3, "cannot connect");
+        assertThat(explain()).contains("whether it runs").doesNotContain("tune:show");
     }
 
     @Test
@@ -162,7 +177,8 @@ class CausesTest {
         }
         send(50, FETCH, Stage.HANDLER, 1, Errors.NOT_LEADER_OR_FOLLOWER);
 
-        assertThat(explain()).contains("cause 15 of 15 Produce requests fail with NOT_ENOUGH_REPLICAS");
+        assertThat(explain())
+                .contains("cause 15 of 15 Produce requests fail with NOT_ENOUGH_REPLICAS, such as for topic=orders");
     }
 
     @Test
@@ -201,6 +217,90 @@ class CausesTest {
         assertThat(explain()).contains("ConsumerGroupHeartbeat 20000");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0,an open transaction at offset=18 of partition=orders-0", "1,none"})
+    void aTransactionIsACauseOnlyIfTheStableOffsetStandsStill(int step, String cause) {
+        AbstractRequest fetch = FetchRequest.Builder.forConsumer((short) 12, 500, 1, Map.of())
+                .isolationLevel(IsolationLevel.READ_COMMITTED)
+                .build();
+        for (int i = 0; i < 10; i++) {
+            var partition = new FetchResponseData.PartitionData()
+                    .setLastStableOffset(18 + i * step)
+                    .setHighWatermark(100 + i);
+            var topic = new FetchResponseData.FetchableTopicResponse()
+                    .setTopic("orders")
+                    .setPartitions(List.of(partition));
+            AbstractResponse response = FetchResponse.of(new FetchResponseData().setResponses(List.of(topic)));
+            watch.completed(new TimedRequest(
+                    Requests.from("shop", fetch), fetch, response, 0, Map.of(), 1, 0, 0, 0, 0, null, 0, Set.of()));
+            time.advanceMs(1_000);
+        }
+
+        assertThat(explain()).contains("cause " + cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,the quota connection_creation_rate=2 of ip=127.0.0.1", "100,the client has opened 30 connections"})
+    void shortConnectionsNameAQuotaOnlyIfTheyComeNearIt(double rate, String cause) {
+        MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
+        delta.replay(new ClientQuotaRecord()
+                .setEntity(List.of(
+                        new ClientQuotaRecord.EntityData().setEntityType("ip").setEntityName(null)))
+                .setKey("connection_creation_rate")
+                .setValue(rate));
+        image = delta.apply(MetadataProvenance.EMPTY);
+        IntStream.range(0, 30).forEach(i -> watch.completed(Requests.timed("shop" + i, PRODUCE, Stage.HANDLER, 1, 0)));
+
+        assertThat(explain()).contains("cause " + cause);
+    }
+
+    @Test
+    void theErrorsOfAllTopicsAreNotTheClients() {
+        for (int second = 0; second < 10; second++) {
+            send(1, MetadataRequest.Builder.allTopics().build(), Stage.HANDLER, 1, Errors.LEADER_NOT_AVAILABLE);
+            time.advanceMs(1_000);
+        }
+
+        assertThat(explain()).contains("cause none");
+    }
+
+    @Test
+    void theAdvisedAclLetsATransactionalProducerWork() {
+        AbstractRequest find = new FindCoordinatorRequest.Builder(new FindCoordinatorRequestData().setKey("t")).build();
+        watch.denied(Requests.from("shop", find), AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, "t");
+        send(1, find, Stage.HANDLER, 1, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+
+        assertThat(explain()).contains("`acl:add User:alice WRITE transactional_id:t`");
+    }
+
+    @Test
+    void deniedJoinsAreNoRebalances() {
+        AbstractRequest join = Requests.heartbeat("billing", 0);
+        watch.denied(Requests.from("shop", join), AclOperation.READ, ResourceType.GROUP, "billing");
+        send(5, join, Stage.HANDLER, 1, Errors.GROUP_AUTHORIZATION_FAILED);
+
+        assertThat(explain()).contains("may not READ group:billing").doesNotContain("rebalancing");
+    }
+
+    @Test
+    void aConsumerThatHardlyFetchesIsToldApartFromOneThatWaitsForBytes() {
+        send(3, Requests.heartbeat("billing", 7), Stage.HANDLER, 1);
+        assertThat(explain()).contains("cause none", "it has fetched only 0 times");
+
+        AbstractRequest fetch = FetchRequest.Builder.forConsumer((short) 12, 30_000, 1_000_000, Map.of())
+                .build();
+        watch.unfinished(Requests.timed("shop", fetch, Stage.OTHER_WAIT, 12_000, 0));
+        assertThat(explain()).contains("cause none", "fetch.min.bytes=1000000, for up to fetch.max.wait.ms=30000");
+    }
+
+    @Test
+    void idleThreadsWithoutACoreNeedNoFurtherThreads() {
+        send(20, PRODUCE, Stage.REQUEST_QUEUE, 300);
+        lacksCpu = true;
+
+        assertThat(explain()).contains("cause a lack of CPU").doesNotContain("handlers:threads");
+    }
+
     private void send(int count, AbstractRequest body, Stage stage, long ms, Errors... errors) {
         TimedRequest request = Requests.timed("shop", body, stage, ms, 100, errors);
         for (int i = 0; i < count; i++) {
@@ -222,12 +322,12 @@ class CausesTest {
     private byte[] report() {
         time.advanceMs(endMs - time.milliseconds());
         return JsonPayload.write(watch.report(new NodeReport.Load(
-                8, 0.1, "", processor, 1, List.of(), flushMs * 1_000_000, pausedMs * 1_000_000, false)));
+                8, 0.1, "", processor, 1, List.of(), flushMs * 1_000_000, pausedMs * 1_000_000, lacksCpu)));
     }
 
     private String explain() {
         SortedMap<Integer, NodeReport> reports = new TreeMap<>(Map.of(1, JsonPayload.read(report(), NodeReport.class)));
-        ClusterWatch.Result seen = new ClusterWatch.Result("shop*", Duration.ofSeconds(10), reports, missing);
-        return Explanation.of(seen, user, ClientQuotasImage.EMPTY).text().replaceAll(" +", " ");
+        ClusterWatch.Result seen = new ClusterWatch.Result("shop*", Duration.ofSeconds(10), reports, missing, Set.of());
+        return Explanation.of(seen, user, image).text().replaceAll(" +", " ");
     }
 }

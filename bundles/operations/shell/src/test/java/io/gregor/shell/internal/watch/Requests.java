@@ -68,6 +68,7 @@ final class Requests {
         return new TimedRequest(
                 from(clientId, body),
                 body,
+                null,
                 in.applyAsLong(Stage.REQUEST_QUEUE),
                 Map.of("Approval", in.applyAsLong(Stage.FILTER)),
                 in.applyAsLong(Stage.HANDLER),
