@@ -27,8 +27,12 @@ export const details = (values, drawRows) => [
 /** The result of a form. */
 export function outcome(result) {
   const {message, ...others} = Array.isArray(result) ? {rows: result} : result;
-  return [message && h('p.done', text('message', message)), details(Object.entries(others), (name, rows) => plainTable(rows))];
+  const hasDoubts = others.violating > 0 || others.warnings?.length > 0;
+  return [message && h(hasDoubts ? 'p.problem.warn' : 'p.done', text('message', message)), details(Object.entries(others), (name, rows) => plainTable(rows))];
 }
+
+/** For a form that shows before and after itself. */
+export const outcomeOfEdit = ({changes, ...others}) => outcome(others);
 
 const plainTable = rows => h('div.scroll', h('table',
   h('thead', h('tr', Object.keys(rows[0]).map(name => h('th', titleOf(name))))),

@@ -26,6 +26,7 @@ test('a client with markup in its id has a page that draws and names its filter,
 
   await goTo('Requests');
   await sees(page.locator('.verdict'), 'FaultFilter');
+  await sees(page.locator('[data-station=filters]'), 'waits');
   await look('requests-held');
   await node.shell('fault:unset');
   await node.shell('plugin:disable faults');

@@ -16,7 +16,7 @@ test('the filters are drawn, and the one that tune:show names is red and shows i
   await sees(page.locator('[data-station=filters]'), 'ContractFilter');
   await page.locator('[data-key="filters to handlers"]').waitFor({state: 'attached'});
 
-  // A real diagnosis needs a minute of traffic, so the answers are made up.
+  // client.js has a real slow filter. These answers are made up, because a busy machine would change the diagnosis.
   const answer = (path, result) => page.route(`**/api/${path}?*`, route => route.fulfill({json: {result, notes: []}}));
   const diagnose = async (bottleneck, advice) => {
     await answer('tune/show', {roles: [{bottleneck, advice}]});

@@ -90,8 +90,8 @@ test('a mask gets one more field and loses its exception, and no new rule takes 
 
 test('an open form does not unmask a field that somebody else has masked meanwhile', async () => {
   await press(row(panel('Masks and transforms'), 'value.card, value.name'), 'Change');
-  await node.shell('transform:set payments cards --mask value.card --mask value.name --mask value.note');
   await field('Fields 2').fill('');
+  await node.shell('transform:set payments cards --mask value.card --mask value.name --mask value.note');
   await apply('somebody else has changed this');
   assert.match(await node.shell('transform:list topic=payments'), /value.note/);
 });

@@ -5,7 +5,7 @@ import {commandButton, editButton} from '../command.js';
 import {h} from '../dom.js';
 import {option} from '../fields.js';
 import {badge, empty, panel} from '../parts.js';
-import {outcome} from '../results.js';
+import {outcomeOfEdit} from '../results.js';
 import {contractOf, differs, edits, orNone, readSettings} from './stored.js';
 
 const WITH_SCHEMA = ['json', 'avro', 'protobuf', 'json-envelope'];
@@ -46,14 +46,14 @@ async function contractForm(topic) {
       ...option('--rule', edited('rules', orNone(values.rules))),
       ...layoutWords(before.value, values)];
   };
-  return {title: `The contract of ${topic}`, about: ABOUT, fields, words, changes: before.isSet && (values => edits(fields, values)), draw: outcome};
+  return {title: `The contract of ${topic}`, about: ABOUT, fields, words, changes: before.isSet && (values => edits(fields, values)), draw: outcomeOfEdit};
 }
 
 async function keyForm(topic) {
   const {key} = contractOf(topic, await readSettings(topic));
   const fields = layoutFields(key);
   const words = values => ['contract:set', topic, '--key', ...layoutWords(key, values)];
-  return {title: `The schema of the keys of ${topic}`, about: ABOUT, fields, words, changes: values => edits(fields, values), draw: outcome};
+  return {title: `The schema of the keys of ${topic}`, about: ABOUT, fields, words, changes: values => edits(fields, values), draw: outcomeOfEdit};
 }
 
 const remove = topic => commandButton('Remove', {

@@ -5,7 +5,7 @@ import {commandButton, editButton} from '../command.js';
 import {h} from '../dom.js';
 import {option} from '../fields.js';
 import {badge, panel, table} from '../parts.js';
-import {outcome} from '../results.js';
+import {outcomeOfEdit} from '../results.js';
 import {editedFields, edits, orNone, readSettings, transformsOf} from './stored.js';
 
 const ACTIONS = ['mask', 'hide', 'connect'];
@@ -64,7 +64,7 @@ async function form(topic, name) {
     fields,
     words,
     changes: name && (values => edits(fields, values)),
-    draw: outcome,
+    draw: outcomeOfEdit,
   };
 }
 

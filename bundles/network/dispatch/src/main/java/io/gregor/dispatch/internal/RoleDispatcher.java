@@ -273,6 +273,7 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
 
     @Override
     public void later(CallbackRequest work) {
+        Watchers.callbackQueued(work.request());
         if (channel.putCallback(work)) {
             return;
         }

@@ -13,7 +13,9 @@ public record CallbackRequest(DispatchedRequest request, Runnable work) implemen
     @Override
     public void run(RequestLocal local) {
         request.useLocal(local);
-        request.times().startCallback(request.dispatcher().nowNs());
+        long nowNs = request.dispatcher().nowNs();
+        request.times().startCallback(nowNs);
+        Watchers.callbackStarts(request, nowNs);
         ResponseFilters filters = request.response().filters();
         if (filters != null) {
             filters.enter();

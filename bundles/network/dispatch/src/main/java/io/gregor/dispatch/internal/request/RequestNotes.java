@@ -30,6 +30,11 @@ public final class RequestNotes {
     volatile @Nullable FilterTimes filterTimes;
     boolean isWatched;
 
+    /** For a watched request: since when a callback waits for a handler thread, or 0, and how long earlier ones have. */
+    long callbackQueuedNs;
+
+    long callbackWaitNs;
+
     @Nullable
     AbstractResponse watchedResponse;
 

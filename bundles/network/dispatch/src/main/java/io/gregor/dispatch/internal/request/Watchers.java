@@ -55,6 +55,22 @@ public final class Watchers {
         }
     }
 
+    /** Kafka's metrics count a callback's wait for a thread as remote time, which a watcher would take for followers. */
+    public static void callbackQueued(DispatchedRequest request) {
+        RequestNotes notes = request.notes();
+        if (notes != null && notes.isWatched) {
+            notes.callbackQueuedNs = request.dispatcher().nowNs();
+        }
+    }
+
+    static void callbackStarts(DispatchedRequest request, long nowNs) {
+        RequestNotes notes = request.notes();
+        if (notes != null && notes.callbackQueuedNs != 0) {
+            notes.callbackWaitNs += Math.max(0, nowNs - notes.callbackQueuedNs);
+            notes.callbackQueuedNs = 0;
+        }
+    }
+
     static void responded(DispatchedRequest request, @Nullable AbstractResponse response) {
         RequestNotes notes = request.notes();
         if (notes != null && notes.isWatched) {
@@ -91,16 +107,18 @@ public final class Watchers {
         RequestNotes notes = request.notes();
         FilterTimes filterTimes = notes == null ? null : notes.filterTimes;
         FilterTimes.Share filters = filterTimes == null ? FilterTimes.Share.NONE : filterTimes.shareOf(times);
+        long remoteNs = times.remoteNs() - filters.remoteNs();
+        long queuedAgainNs = notes == null ? 0 : Math.min(remoteNs, notes.callbackWaitNs);
         ResponseState response = request.response();
         Map<Errors, Integer> errors = response.errors();
         return new TimedRequest(
                 request.context(),
                 request.parsedBody(),
                 notes == null ? null : notes.watchedResponse,
-                times.requestQueueNs(),
+                times.requestQueueNs() + queuedAgainNs,
                 filters.byFilterNs(),
                 times.localNs() - filters.localNs(),
-                times.remoteNs() - filters.remoteNs(),
+                remoteNs - queuedAgainNs,
                 times.responseQueueNs(),
                 times.responseSendNs(),
                 response.throttleNs(),

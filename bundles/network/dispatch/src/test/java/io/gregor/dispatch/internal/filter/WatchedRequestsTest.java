@@ -50,6 +50,21 @@ class WatchedRequestsTest extends RecordFiltersFixture {
     }
 
     @Test
+    void theWaitForAThreadAfterAFilterIsQueueTime() {
+        node.filters.add(
+                Filters.onRequest(request -> request.suspend(answer, TIMEOUT, any -> {})), FilterFixture.HEARTBEAT);
+        node.dispatcher.watchers().add(watcher);
+        node.heartbeat();
+        answer.complete("yes");
+        nowNs.addAndGet(300 * MS);
+        node.runOne();
+        node.posted().completed(nowNs.get());
+
+        assertThat(seen.get(0).queueNs()).isEqualTo(300 * MS);
+        assertThat(seen.get(0).remoteNs()).isZero();
+    }
+
+    @Test
     void partitionsThatWaitTogetherCountOnce() {
         add(onWrite(records -> records.suspend(answer, TIMEOUT, any -> {})));
         write("t1", "t2", "t3");

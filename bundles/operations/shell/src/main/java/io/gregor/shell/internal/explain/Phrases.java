@@ -35,6 +35,9 @@ final class Phrases {
 
     /** A name in a suggested command. Clients choose names, so pasting one into a shell must not run it. */
     static String word(String name) {
+        if (name.contains("`")) {
+            return "NAME"; // it would seem to end the command, and could begin another
+        }
         return PLAIN.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 }
