@@ -219,7 +219,8 @@ class SlowClientsIT {
         String group = "group.id=restless-" + protocol;
         AtomicLong read = slow.consume("steady-" + protocol, "sound", 0, group, "group.protocol=" + protocol);
         soon().until(() -> read.get() > 0);
-        slow.consume("late", "sound", 2_000, group, "group.protocol=" + protocol, "max.poll.interval.ms=1000");
+        // With the consumer protocol, a member without records stays in its group through shorter pauses.
+        slow.consume("late", "sound", 6_000, group, "group.protocol=" + protocol, "max.poll.interval.ms=1000");
         assertCause("steady-" + protocol, "group=restless-" + protocol + " keeps rebalancing", "client.id=late");
     }
 

@@ -25,9 +25,6 @@ final class Habits {
     /** One member that comes or goes is no habit, and its cooperative rebalance has two rounds. */
     private static final int FEWEST_REBALANCES = 3;
 
-    /** In the reason with which the Java consumer leaves. That happens again with its next records. */
-    private static final String EXCEEDED_POLL_INTERVAL = "poll timeout";
-
     private static final double FEW_RECORDS = 2;
     private static final double FEW_BYTES = 4_096;
 
@@ -45,8 +42,7 @@ final class Habits {
     static Stream<Finding> rebalances(NodeReport report, Names names) {
         long fewest = Math.max(FEWEST_REBALANCES, TimeUnit.NANOSECONDS.toMinutes(report.watchedNs()));
         return report.groups().stream()
-                .filter(group -> Math.max(group.count(), group.joinsAndLeaves()) >= fewest
-                        || group.reason().contains(EXCEEDED_POLL_INTERVAL))
+                .filter(group -> Math.max(group.count(), group.joinsAndLeaves()) >= fewest || group.droppedOut())
                 .filter(group -> report.denials().values().stream()
                         .noneMatch(denial -> denial.type() == ResourceType.GROUP
                                 && denial.name().equals(group.group())))

@@ -91,6 +91,11 @@ final class Verdict {
     }
 
     private static String advice(ClusterWatch.Result seen, List<ApiTotal> apis, ApiTotal main) {
+        if (seen.reports().values().stream()
+                .flatMap(report -> report.groups().stream())
+                .anyMatch(group -> group.count() + group.joinsAndLeaves() > 0)) {
+            return "its group has rebalanced meanwhile; watch with `--for 5m` to see whether that repeats";
+        }
         String elsewhere = "look at the application and its network";
         if (main.name().equals(ApiKeys.PRODUCE.name)) {
             return elsewhere + "; a producer that waits after each record also waits linger.ms each time";

@@ -17,11 +17,17 @@ import org.jspecify.annotations.Nullable;
  * What the request of a member tells about its group. Immutable.
  *
  * @param epoch the generation or the member's epoch, which each rebalance raises; less than 1 if the request has none
- * @param joinsOrLeaves whether the group gains or loses a member
  * @param reason why it leaves, in the client's own words; else empty
  */
-record GroupRequest(String group, int epoch, boolean joinsOrLeaves, String reason) {
+record GroupRequest(String group, int epoch, Step step, String reason) {
     private static final int NO_EPOCH = -1;
+
+    /** What becomes of the sender's membership. */
+    enum Step {
+        JOINS,
+        STAYS,
+        LEAVES
+    }
 
     /** Null for a request that names no group. */
     static @Nullable GroupRequest of(@Nullable AbstractRequest body) {
@@ -31,11 +37,12 @@ record GroupRequest(String group, int epoch, boolean joinsOrLeaves, String reaso
             return at(sync.data().groupId(), sync.data().generationId());
         } else if (body instanceof JoinGroupRequest join) {
             return new GroupRequest(
-                    join.data().groupId(), NO_EPOCH, join.data().memberId().isEmpty(), "");
+                    join.data().groupId(), NO_EPOCH, join.data().memberId().isEmpty() ? Step.JOINS : Step.STAYS, "");
         } else if (body instanceof LeaveGroupRequest leave) {
             String reason =
                     leave.members().isEmpty() ? null : leave.members().get(0).reason();
-            return new GroupRequest(leave.data().groupId(), NO_EPOCH, true, Objects.requireNonNullElse(reason, ""));
+            return new GroupRequest(
+                    leave.data().groupId(), NO_EPOCH, Step.LEAVES, Objects.requireNonNullElse(reason, ""));
         } else if (body instanceof ConsumerGroupHeartbeatRequest beat) {
             return ofHeartbeat(beat.data().groupId(), beat.data().memberEpoch());
         } else if (body instanceof StreamsGroupHeartbeatRequest beat) {
@@ -51,10 +58,14 @@ record GroupRequest(String group, int epoch, boolean joinsOrLeaves, String reaso
     }
 
     private static GroupRequest at(String group, int epoch) {
-        return new GroupRequest(group, epoch, false, "");
+        return new GroupRequest(group, epoch, Step.STAYS, "");
     }
 
     private static GroupRequest ofHeartbeat(String group, int epoch) {
-        return new GroupRequest(group, epoch, epoch < 1, "");
+        return epoch > 0 ? at(group, epoch) : new GroupRequest(group, epoch, epoch == 0 ? Step.JOINS : Step.LEAVES, "");
+    }
+
+    boolean joinsOrLeaves() {
+        return step != Step.STAYS;
     }
 }

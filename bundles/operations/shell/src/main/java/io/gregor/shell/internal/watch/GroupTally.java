@@ -17,6 +17,9 @@ final class GroupTally {
     private static final int MOST_WATCHED = 200;
     private static final int MOST_OTHERS = 1_000;
 
+    /** In the reason with which a Java consumer leaves a classic group. */
+    private static final String EXCEEDED_POLL_INTERVAL = "poll timeout";
+
     @GuardedBy("this")
     private final Map<String, Group> watched = new HashMap<>();
 
@@ -32,6 +35,8 @@ final class GroupTally {
         Client restless;
 
         String reason = "";
+        String leaversConnection = "";
+        boolean droppedOut;
 
         void add(RequestContext context, GroupRequest request) {
             if (request.epoch() > epoch) {
@@ -40,6 +45,12 @@ final class GroupTally {
             }
             if (request.joinsOrLeaves()) {
                 joinsAndLeaves++;
+                if (request.step() == GroupRequest.Step.LEAVES) {
+                    leaversConnection = context.connectionId;
+                    droppedOut |= request.reason().contains(EXCEEDED_POLL_INTERVAL);
+                } else {
+                    droppedOut |= leaversConnection.equals(context.connectionId);
+                }
                 restless = Client.of(context);
                 reason = request.reason().isEmpty() ? reason : Client.cut(request.reason());
             }
@@ -64,8 +75,8 @@ final class GroupTally {
 
     synchronized List<NodeReport.Rebalances> report() {
         List<NodeReport.Rebalances> all = new ArrayList<>();
-        watched.forEach((name, group) -> all.add(
-                new NodeReport.Rebalances(name, group.newEpochs, group.joinsAndLeaves, group.restless, group.reason)));
+        watched.forEach((name, group) -> all.add(new NodeReport.Rebalances(
+                name, group.newEpochs, group.joinsAndLeaves, group.droppedOut, group.restless, group.reason)));
         return all;
     }
 }

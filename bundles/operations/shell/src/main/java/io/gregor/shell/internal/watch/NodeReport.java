@@ -107,10 +107,17 @@ public record NodeReport(
      * The rebalances of a group that this broker coordinates.
      *
      * @param count how many new epochs its members have used; with the consumer protocol, they can skip some
+     * @param droppedOut whether a member has left although it still runs, which it will do again
      * @param restless the member that has joined or left last, which need not be a watched one
      * @param reason why a member has left last; may be empty
      */
-    public record Rebalances(String group, int count, int joinsAndLeaves, @Nullable Client restless, String reason) {}
+    public record Rebalances(
+            String group,
+            int count,
+            int joinsAndLeaves,
+            boolean droppedOut,
+            @Nullable Client restless,
+            String reason) {}
 
     /** The largest values that the Fetch requests have asked for, and their longest wait for a transaction. */
     public record Reads(int minBytes, int maxWaitMs, boolean readCommitted, @Nullable Blocked blocked) {}

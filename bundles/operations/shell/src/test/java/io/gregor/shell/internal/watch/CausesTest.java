@@ -273,6 +273,17 @@ class CausesTest {
         assertThat(explain()).contains("`acl:add User:alice WRITE transactional_id:t`");
     }
 
+    @ParameterizedTest
+    @CsvSource({"late,group=billing keeps rebalancing", "successor,its group has rebalanced meanwhile"})
+    void aMemberThatLeavesAndComesBackOnItsConnectionHasDroppedOut(String joiner, String expected) {
+        send(3, Requests.heartbeat("billing", 7), Stage.HANDLER, 1);
+        AbstractRequest leave = Requests.heartbeat("billing", -1);
+        watch.arrived(Requests.from("late", leave), leave);
+        watch.arrived(Requests.from(joiner, leave), Requests.heartbeat("billing", 0));
+
+        assertThat(explain()).contains(expected);
+    }
+
     @Test
     void deniedJoinsAreNoRebalances() {
         AbstractRequest join = Requests.heartbeat("billing", 0);
