@@ -62,7 +62,7 @@ public record Subjects(Map<String, String> before, Map<String, String> after) {
             throw new IllegalArgumentException(
                     "change " + entry.number() + " is undone already; change:list shows by which");
         }
-        return new Subjects(entry.after(), entry.before());
+        return new Subjects(/* before= */ entry.after(), /* after= */ entry.before());
     }
 
     public SortedSet<String> names() {

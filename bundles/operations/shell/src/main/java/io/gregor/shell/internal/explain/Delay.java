@@ -20,7 +20,6 @@ record Delay(int broker, NodeReport report, Api api, StageTime spent) {
     /** Of fewer requests, most can be slow by chance. */
     private static final int FEWEST_REQUESTS = 3;
 
-    private static final double STALLED_SHARE_OF_WATCH = 0.1;
     private static final double STALLED_SHARE_OF_TIME = 0.3;
 
     /** The delays that a client notices, longest first. */
@@ -42,8 +41,7 @@ record Delay(int broker, NodeReport report, Api api, StageTime spent) {
 
     /** A few requests are so slow here that they take much of the client's time. */
     private boolean isStall() {
-        return spent.slowNs() >= Math.max(NS_PER_S, STALLED_SHARE_OF_WATCH * report.watchedNs())
-                && spent.slowNs() >= STALLED_SHARE_OF_TIME * api.activeNs();
+        return spent.slowNs() >= NS_PER_S && spent.slowNs() >= STALLED_SHARE_OF_TIME * api.activeNs();
     }
 
     /** The sender of the slowest request. */
