@@ -66,7 +66,7 @@ public final class ClusterWatch {
         this.members = new HashSet<>(members);
     }
 
-    /** @param progress shows a line, and returns whether the user still waits */
+    /** Blocks for that time. {@code progress} shows a line, and returns whether the user still waits. */
     public Result run(Duration wanted, Predicate<String> progress) {
         long beganMs = time.hiResClockMs();
         long elapsedMs = 0;
