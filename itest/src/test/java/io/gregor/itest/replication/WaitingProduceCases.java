@@ -52,6 +52,8 @@ public class WaitingProduceCases {
             assertThat(leader.heapAfterCollection() - before).isLessThan(REQUESTS * BYTES / 2);
             cluster.resume(2);
             cluster.topics().awaitFullIsr(partition);
+            // The follower may never have left the ISR, and the first producer's batch may be the last that it copies.
+            cluster.clients().write(partition, List.of("last"));
             for (RawClient producer : producers) {
                 assertThat(producer.receive(ApiKeys.PRODUCE, VERSION, 0)
                                 .errorCounts()
