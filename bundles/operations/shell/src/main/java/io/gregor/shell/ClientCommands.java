@@ -162,7 +162,7 @@ public final class ClientCommands implements CommandSet, PeerOperation {
                 : EnumSet.complementOf(EnumSet.of(Kind.GROUP));
     }
 
-    /** The watch finds the others by their next heartbeat. */
+    /** The members that have partitions now. The watch learns of further ones from their heartbeats. */
     private Set<Member> members(String group) {
         return cluster.with(calls -> {
             Set<Member> members = new HashSet<>();

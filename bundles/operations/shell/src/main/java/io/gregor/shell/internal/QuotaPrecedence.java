@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,13 +43,10 @@ public final class QuotaPrecedence {
 
     /** The entities whose value of the key applies instead of this entity's, to some or all of its clients. */
     public List<ClientQuotaEntity> overriding(ClientQuotaEntity entity, String key) {
-        return quotas.entities().keySet().stream()
-                .filter(other -> has(other, key) && precedes(other, entity))
-                .sorted(Comparator.comparing(QuotaPrecedence::name))
-                .toList();
+        return withKey(key, other -> precedes(other, entity));
     }
 
-    /** Asks about a client that has the names of both. */
+    /** Whether the first entity wins for a client that both of them match. */
     private static boolean precedes(ClientQuotaEntity one, ClientQuotaEntity other) {
         UnaryOperator<String> name = type -> Objects.toString(
                 other.entries().get(type), Objects.toString(one.entries().get(type), ""));
@@ -62,8 +60,12 @@ public final class QuotaPrecedence {
 
     /** The entities whose value of the key may apply to this entity's clients once it has none. */
     public List<ClientQuotaEntity> overriddenBy(ClientQuotaEntity entity, String key) {
+        return withKey(key, other -> precedes(entity, other));
+    }
+
+    private List<ClientQuotaEntity> withKey(String key, Predicate<ClientQuotaEntity> isWanted) {
         return quotas.entities().keySet().stream()
-                .filter(other -> has(other, key) && precedes(entity, other))
+                .filter(other -> has(other, key) && isWanted.test(other))
                 .sorted(Comparator.comparing(QuotaPrecedence::name))
                 .toList();
     }

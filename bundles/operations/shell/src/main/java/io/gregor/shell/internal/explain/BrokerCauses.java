@@ -23,7 +23,7 @@ record BrokerCauses(ClusterWatch.Result seen, QuotaCauses quotas) {
     /** Requests wait for threads that are busier than this. */
     private static final double BUSY_RATIO = 0.7;
 
-    /** Requests then wait in their sockets, where nothing measures them. */
+    /** If a network thread is busier than this, requests wait in their sockets, where nothing measures them. */
     private static final double SATURATED_RATIO = 0.9;
 
     private static final double PAUSED_SHARE = 0.2;

@@ -33,7 +33,7 @@ record Delay(int broker, NodeReport report, Api api, StageTime spent) {
                 .toList();
     }
 
-    /** Most requests are slow here. No throttle is chance. */
+    /** Whether half of the requests are slow in this stage. A throttle is deliberate, so it needs no minimum count. */
     private boolean isUsual() {
         return 2 * spent.slowRequests() >= api.timed()
                 && spent.slowRequests() >= (spent.stage() == Stage.THROTTLE ? 1 : FEWEST_REQUESTS);

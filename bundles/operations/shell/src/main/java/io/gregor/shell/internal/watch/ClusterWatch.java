@@ -99,7 +99,7 @@ public final class ClusterWatch {
         return new Result(name, duration, reports, missing, fenced);
     }
 
-    /** A fenced broker serves no clients. One that is fenced meanwhile is asked on. */
+    /** Skips fenced brokers, which serve no clients, unless they were fenced during the watch. */
     private void ask(boolean ends) {
         byte[] payload = JsonPayload.write(new WatchCall(id, name, kinds, members, ends));
         Peers current = peers.get();
