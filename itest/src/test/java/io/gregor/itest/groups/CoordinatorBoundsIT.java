@@ -8,7 +8,9 @@ import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Coordinators refuse new groups and transactional ids beyond their bounds, and nothing else. */
 class CoordinatorBoundsIT {
@@ -83,20 +86,28 @@ class CoordinatorBoundsIT {
         }
     }
 
+    /** On a node of its own: once room is scarce, a node deletes the empty groups of earlier tests, and the warning ends. */
     @Test
-    void theStatusNamesWhoGrowsBeforeAnyRefusalAndStillEndsWithReady() throws Exception {
-        commit("bounds-growing");
+    void theStatusNamesWhoGrowsBeforeAnyRefusalAndStillEndsWithReady(@TempDir Path home) throws Exception {
+        URI http = URI.create("http://127.0.0.1:" + GregorProcess.freePort());
+        try (GregorProcess own = GregorProcess.start(home, "gregor.http.listeners=" + http)) {
+            GroupClients ownClients = new GroupClients(own);
+            ownClients.create(partition.topic(), 1);
+            commit(ownClients, "bounds-growing");
 
-        shell("config:set " + GROUPS + "=" + stateBytes() * 3 / 2);
+            shell(own, "config:set " + GROUPS + "=" + stateBytes(http) * 3 / 2);
 
-        String warning = "the room for groups is .*principal=User:ANONYMOUS address=127.0.0.1 .*offsets.retention";
-        assertThat(shell("node:status").strip()).containsPattern(warning).endsWith("\nready");
-        assertThat(shell("node:show -o json")).containsPattern(warning);
-        try (InputStream page = SharedNode.HTTP.resolve("/metrics").toURL().openStream()) {
-            assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
-                    .contains("\nkafka_server_gregor_node_client_state_fill_ratio{state=\"groups\"} 0.");
+            String warning = "the room for groups is .*principal=User:ANONYMOUS address=127.0.0.1 .*offsets.retention";
+            assertThat(shell(own, "node:status").strip())
+                    .containsPattern(warning)
+                    .endsWith("\nready");
+            assertThat(shell(own, "node:show -o json")).containsPattern(warning);
+            try (InputStream page = http.resolve("/metrics").toURL().openStream()) {
+                assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
+                        .contains("\nkafka_server_gregor_node_client_state_fill_ratio{state=\"groups\"} 0.");
+            }
+            commit(ownClients, "bounds-still-admitted");
         }
-        commit("bounds-still-admitted");
     }
 
     @Test
@@ -131,7 +142,7 @@ class CoordinatorBoundsIT {
     void deletedGroupsOfEachTypeGiveTheirRoomBack() throws Exception {
         commit("bounds-first");
         List<String> groups = List.of("bounds-simple", "bounds-classic", "bounds-consumer", "bounds-share");
-        long before = stateBytes();
+        long before = stateBytes(SharedNode.HTTP);
         commit(groups.get(0));
         consume("classic", groups.get(1));
         consume("consumer", groups.get(2));
@@ -152,10 +163,14 @@ class CoordinatorBoundsIT {
             }
         }
 
-        assertThat(stateBytes()).isPositive().isLessThanOrEqualTo(before);
+        assertThat(stateBytes(SharedNode.HTTP)).isPositive().isLessThanOrEqualTo(before);
     }
 
     private void commit(String group) {
+        commit(clients, group);
+    }
+
+    private void commit(GroupClients clients, String group) {
         try (KafkaConsumer<String, String> consumer = clients.consumer("classic", group)) {
             consumer.commitSync(Map.of(partition, new OffsetAndMetadata(0)));
         }
@@ -177,15 +192,19 @@ class CoordinatorBoundsIT {
     }
 
     private String shell(String command) {
+        return shell(node, command);
+    }
+
+    private static String shell(GregorProcess node, String command) {
         GregorProcess.Finished result = node.shell(command);
         assertThat(result.status()).as(result.output()).isZero();
         return result.output();
     }
 
-    private static long stateBytes() throws IOException {
+    private static long stateBytes(URI http) throws IOException {
         String name = "kafka_server_group_coordinator_metrics_state_bytes";
         try (InputStream page =
-                SharedNode.HTTP.resolve("/metrics?name%5B%5D=" + name).toURL().openStream()) {
+                http.resolve("/metrics?name%5B%5D=" + name).toURL().openStream()) {
             String text = new String(page.readAllBytes(), StandardCharsets.UTF_8).strip();
             return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
         }
