@@ -44,7 +44,6 @@ public final class SelectorLink implements CallSender.Link {
     private final Endpoint target;
     private final Duration timeout;
     private final long begunMs = Time.SYSTEM.hiResClockMs();
-    private final Metrics metrics = new Metrics();
     private final Selector selector;
     private boolean isConnected;
 
@@ -55,7 +54,7 @@ public final class SelectorLink implements CallSender.Link {
         this.selector = new Selector(
                 MAX_RESPONSE_BYTES,
                 Selector.NO_IDLE_TIMEOUT_MS,
-                metrics,
+                new Metrics(), // has no thread or reporter to close, and closing it would log two lines for each call
                 Time.SYSTEM,
                 NAME,
                 Map.of(),
@@ -158,6 +157,5 @@ public final class SelectorLink implements CallSender.Link {
     @Override
     public void close() {
         Utils.closeQuietly(selector, NAME);
-        metrics.close();
     }
 }
