@@ -8,7 +8,9 @@ import io.gregor.itest.console.ConsoleClient.Reply;
 import io.gregor.itest.plugins.TallyPlugin;
 import io.gregor.itest.security.SecuredNode;
 import io.gregor.itest.shipped.Operator;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -256,6 +258,32 @@ class ConsoleRightsIT {
                     .isEqualTo(200);
         } finally {
             operator.run("guardrail:unset few; plugin:disable guardrails");
+        }
+    }
+
+    @Test
+    void theConsoleIsNoWayAroundAFilterOnDeletions(@TempDir Path sources) throws Exception {
+        Operator operator = new Operator(node.process().home());
+        Path source = Files.writeString(
+                sources.resolve("Approval.java"),
+                """
+                @org.osgi.service.component.annotations.Component
+                @io.gregor.api.FiltersApis(api_key = 20, filter_fails = "closed")
+                public class Approval implements io.gregor.api.RequestFilter {
+                    public void filterRequest(io.gregor.api.FilteredRequest request) {}
+                }
+                """);
+        Path deployed =
+                Files.move(Folders.protect(source), node.process().home().resolve("deploy/Approval.java"));
+        try {
+            await().atMost(LIMIT).until(() -> operator.run("filter:list").contains("Approval"));
+
+            assertThat(as("admin").change("topic:delete", "orders", "--force").body())
+                    .contains("is not deleted: filter=", "Approval");
+            assertThat(operator.run("topic:delete orders --dry-run")).contains("would be deleted");
+        } finally {
+            Files.delete(deployed);
+            await().atMost(LIMIT).until(() -> !operator.run("filter:list").contains("Approval"));
         }
     }
 
