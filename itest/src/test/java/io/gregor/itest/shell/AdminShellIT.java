@@ -100,6 +100,15 @@ class AdminShellIT {
     }
 
     @Test
+    void anUndoThatShortensTheRetentionWarns() {
+        assertThat(operator.run("topic:create archive; topic:set archive retention.ms=-1"))
+                .doesNotContain("warning");
+
+        assertThat(List.of("change:undo --dry-run", "change:undo"))
+                .allSatisfy(line -> assertThat(operator.run(line)).contains("warning: with retention.ms=604800000, "));
+    }
+
+    @Test
     void quotasAreThoseOfKafkasClientsAndAreUndone() throws Exception {
         var entity = new ClientQuotaEntity(Map.of("user", "jane", "client-id", "app"));
         operator.run("quota:set --ip-defaults connection_creation_rate=9 --dry-run");

@@ -15,6 +15,7 @@ import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.plugin.SettingChanges;
+import io.gregor.shell.internal.topic.RetentionWarning;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.Topics;
@@ -156,26 +157,32 @@ public final class TopicChanges implements SettingChanges {
     private Made store(Caller caller, MetadataImage image, TopicChange change, boolean isDryRun, long undoes) {
         Journal journal = LateServices.require(changes.journal, "the journal is not open yet");
         List<String> keys = change.pendingKeys(image);
+        Map<String, String> previous = TopicChange.stored(image, change.topic());
+        Map<String, Object> defaults = changes.live().current().topicDefaults();
         Set<String> open = cluster.with(calls -> new TopicConfigs(calls, nodeId).alter(change, isDryRun));
-        Function<String, @Nullable String> before = shown(TopicChange.stored(image, change.topic())::get, open);
+        Function<String, @Nullable String> before = shown(previous::get, open);
         Function<String, @Nullable String> after = shown(change.values()::get, open);
         Table table = new Table("KEY", "BEFORE", "AFTER");
         keys.forEach(key ->
                 table.add(key, cell(before.apply(key), after.apply(key)), cell(after.apply(key), before.apply(key))));
         String subject = "topic=" + change.topic();
+        String warning = RetentionWarning.of(change, previous, defaults)
+                .map(text -> "; warning: " + text)
+                .orElse("");
         if (keys.isEmpty() || isDryRun) {
             return new Made(
-                    table, null, subject + (keys.isEmpty() ? " has these values already" : " would be changed"));
+                    table,
+                    null,
+                    subject + (keys.isEmpty() ? " has these values already" : " would be changed" + warning));
         }
         // Somebody else may replace the new values at once, so any value but the previous one ends the wait.
-        Map<String, String> previous = TopicChange.stored(image, change.topic());
         cluster.await(now -> {
             Map<String, String> stored = TopicChange.stored(now, change.topic());
             return keys.stream().anyMatch(key -> !Objects.equals(stored.get(key), previous.get(key)));
         });
         long number = new Subjects(change.subjects(image, keys, before), change.subjects(image, keys, after))
                 .writeTo(journal, caller, undoes);
-        return new Made(table, number, subject + " changed" + Subjects.wayBack(number));
+        return new Made(table, number, subject + " changed" + Subjects.wayBack(number) + warning);
     }
 
     private static Function<String, @Nullable String> shown(
