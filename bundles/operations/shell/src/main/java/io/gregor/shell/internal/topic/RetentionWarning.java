@@ -17,10 +17,10 @@ public final class RetentionWarning {
     private RetentionWarning() {}
 
     /**
-     * Names the new values that delete more. The controller must have validated the change.
+     * Returns the warning, if one is due. The controller must have validated the change.
      *
      * @param stored what was set on the topic before
-     * @param defaults this broker's, by the keys of topics
+     * @param defaults this broker's defaults for topics, with keys such as {@code retention.ms}
      */
     public static Optional<String> of(TopicChange change, Map<String, String> stored, Map<String, Object> defaults) {
         Map<String, String> changed = new HashMap<>(stored);
