@@ -104,8 +104,8 @@ class AdminShellIT {
         assertThat(operator.run("topic:create archive; topic:set archive retention.ms=-1"))
                 .doesNotContain("warning");
 
-        assertThat(List.of("change:undo --dry-run", "change:undo"))
-                .allSatisfy(line -> assertThat(operator.run(line)).contains("warning: with retention.ms=604800000, "));
+        assertThat(List.of("change:undo --dry-run", "change:undo")).allSatisfy(line -> assertThat(operator.run(line))
+                .contains("warning: with the default retention.ms, "));
     }
 
     @Test

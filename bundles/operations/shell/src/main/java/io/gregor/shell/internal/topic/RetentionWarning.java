@@ -29,15 +29,20 @@ public final class RetentionWarning {
         LogConfig after = effective(changed, defaults);
         List<String> causes = new ArrayList<>();
         if (after.compact && !before.compact) {
-            causes.add(POLICY + "=" + TopicConfig.CLEANUP_POLICY_COMPACT);
+            causes.add(shown(POLICY, TopicConfig.CLEANUP_POLICY_COMPACT, changed));
         }
         LIMITS.stream()
                 .filter(key -> limit(after, key) < limit(before, key))
-                .forEach(key -> causes.add(key + "=" + limit(after, key)));
+                .forEach(key -> causes.add(shown(key, limit(after, key), changed)));
         return causes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("with " + String.join(" and ", causes)
                         + ", the topic keeps fewer records, and no undo brings deleted ones back");
+    }
+
+    /** A default can come from a config provider, whose values are secret. */
+    private static String shown(String key, Object value, Map<String, String> stored) {
+        return stored.containsKey(key) ? key + "=" + value : "the default " + key;
     }
 
     private static LogConfig effective(Map<String, String> stored, Map<String, Object> defaults) {

@@ -18,10 +18,10 @@ class RetentionWarningTest {
     @CsvSource({
         "'', retention.ms, 999, retention.ms=999",
         "retention.ms=-1, retention.ms, 5000, retention.ms=5000",
-        "retention.ms=2000, retention.ms, , retention.ms=1000",
+        "retention.ms=2000, retention.ms, , the default retention.ms",
         "'', retention.bytes, 7, retention.bytes=7",
         "'', cleanup.policy, 'delete, compact', cleanup.policy=compact",
-        "cleanup.policy=compact, cleanup.policy, , retention.ms=1000"
+        "cleanup.policy=compact, cleanup.policy, , the default retention.ms"
     })
     void namesTheValueThatDeletesMore(String stored, String key, String value, String cause) {
         assertThat(warning(stored, key, value).orElseThrow()).startsWith("with " + cause + ", ");
