@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.update;
 
+import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.Watch;
 import io.gregor.cluster.internal.update.RestartFile.Position;
@@ -11,6 +12,7 @@ import io.gregor.internal.rollout.RolloutTerms;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -99,7 +101,10 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
             progress.warn(node, ending);
             hasWarnings |= !isChecked || !state.notes().isEmpty() || !ending.isEmpty();
         }
-        return hasWarnings;
+        Optional<String> unserved =
+                NewerTransforms.warning(plan.target(), () -> calls.services().find(ClusterMetadata.class));
+        unserved.ifPresent(warning -> progress.say("warning: " + warning));
+        return hasWarnings || unserved.isPresent();
     }
 
     private static String way(ClusterPlan plan) {
