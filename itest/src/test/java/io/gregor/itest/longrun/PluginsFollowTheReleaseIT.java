@@ -67,7 +67,8 @@ class PluginsFollowTheReleaseIT {
                 operator.run("plugin:enable faults --cluster");
                 operator.run("plugin:enable contracts --cluster");
 
-                operator.run("topic:create payments; transform:set payments cards --mask value.card");
+                cluster.topics().create("payments", 1, "min.insync.replicas=2");
+                operator.run("transform:set payments cards --mask value.card");
                 assertThat(roll("shell update:undo", current, load))
                         .contains("cannot read the transforms of topics=[payments]", "nothing has changed");
                 operator.run("transform:unset payments cards");
