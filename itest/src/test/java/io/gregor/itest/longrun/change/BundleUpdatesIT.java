@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Owned by the test thread. Replaces each bundle of one node by a build of itself, under load, and prints the table of
- * {@code docs/reference/performance.md}. Runs only with a choice of rows, such as {@code -Dgregor.it.bundles=all}.
+ * {@code docs/reference/pauses.md}. Runs only with a choice of rows, such as {@code -Dgregor.it.bundles=all}.
  */
 @LongRun(property = BundleUpdatesIT.BUNDLES, inGroup = "all")
 class BundleUpdatesIT {

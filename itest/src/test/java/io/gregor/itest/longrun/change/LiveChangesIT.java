@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Owned by the test thread. Makes each live change on three nodes under load, and prints the table of
- * {@code docs/reference/performance.md}. Gregor must make each without harm; Kafka's results are only recorded. Runs only with a
+ * {@code docs/reference/pauses.md}. Gregor must make each without harm; Kafka's results are only recorded. Runs only with a
  * choice of rows, such as {@code -Dgregor.it.changes=all}.
  */
 @LongRun(property = LiveChangesIT.CHANGES, inGroup = "all")
