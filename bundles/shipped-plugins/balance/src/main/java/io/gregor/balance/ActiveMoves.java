@@ -45,6 +45,7 @@ final class ActiveMoves {
     private final Survey survey;
     private final StoredProgress progress;
     private final Backlog backlog;
+    private final MinIsr minIsr;
     private final Mover mover;
     private final Throttles throttles;
     private final Map<TopicPartition, CopyWatch> watches = new HashMap<>();
@@ -57,11 +58,12 @@ final class ActiveMoves {
     private long sampleDueMs = Long.MIN_VALUE;
     private long countedUntilMs;
 
-    ActiveMoves(AdminCalls calls, Survey survey, StoredProgress progress, Backlog backlog) {
+    ActiveMoves(AdminCalls calls, Survey survey, StoredProgress progress, Backlog backlog, MinIsr minIsr) {
         this.cluster = calls.cluster();
         this.survey = survey;
         this.progress = progress;
         this.backlog = backlog;
+        this.minIsr = minIsr;
         mover = new Mover(cluster, calls);
         throttles = new Throttles(cluster, calls);
         countedUntilMs = cluster.nowMs();
@@ -115,7 +117,7 @@ final class ActiveMoves {
 
     private void begin(Step step) {
         try {
-            throttles.add(step);
+            throttle(step);
             mover.begin(step);
             begun.add(step.name());
         } catch (ApiException error) {
@@ -171,7 +173,19 @@ final class ActiveMoves {
     /** A tool that replaces a topic's settings with the older AlterConfigs drops the entries of the moves under way. */
     void renewThrottles(long bytesPerSecond) {
         adjustRate(bytesPerSecond);
-        steps().forEach(throttles::add);
+        steps().forEach(this::throttle);
+    }
+
+    /** A copy has no throttle for as long as writes wait for it. Its step keeps the entries, for when the ISR has grown. */
+    private void throttle(Step step) {
+        if (step.throttled().isEmpty()) {
+            return;
+        }
+        if (mover.now(step).filter(now -> minIsr.stopsWrites(step, now)).isPresent()) {
+            throttles.lift(step);
+        } else {
+            throttles.add(step);
+        }
     }
 
     /** Ends the moves that have arrived or vanished, and takes back those that have stalled. */

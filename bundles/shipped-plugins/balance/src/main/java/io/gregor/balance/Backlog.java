@@ -19,14 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The planned moves that have not begun, the urgent ones first. A move that cannot begin holds up no other. Owned by the
- * task's thread.
+ * The planned moves that have not begun, first the urgent ones and then those that stop writes. A move that cannot
+ * begin holds up no other. Owned by the task's thread.
  */
 final class Backlog {
     /** Later plans have the disks, and what has changed meanwhile. A busy cluster could yield optional moves without end. */
@@ -40,13 +41,6 @@ final class Backlog {
     /** While nothing else changes, the plugin spends at most one part in this many of its time on planning. */
     private static final int PLANNING_SHARE = 5;
 
-    /** The fewer replicas a partition has left, the sooner it moves. */
-    private static final Comparator<Move> URGENT_FIRST = Comparator.<Move, Boolean>comparing(move -> !move.isUrgent())
-            .thenComparing(move -> !move.isRequired())
-            .thenComparingInt(move -> move.partition().isUnderReplicated()
-                    ? move.partition().isr().size()
-                    : Integer.MAX_VALUE);
-
     /** What a plan takes for granted. Any change of it calls for a new plan, and for new attempts. */
     private record Situation(
             Set<Integer> leaving,
@@ -58,11 +52,13 @@ final class Backlog {
 
     private final Cluster cluster;
     private final Survey survey;
+    private final MinIsr minIsr;
     private final Deque<Move> ready = new ArrayDeque<>();
     private final List<Move> held = new ArrayList<>();
     private final Map<TopicPartition, Obstacle> obstacles = new HashMap<>();
     private final Map<TopicPartition, Failure> failures = new HashMap<>();
     private Map<TopicPartition, Obstacle> unplanned = Map.of();
+    private Set<Move> stoppingWrites = Set.of();
     private @Nullable Situation situation;
     private long situationSinceMs;
     private long planDueMs;
@@ -75,9 +71,10 @@ final class Backlog {
     /** Whether a planned move was dropped. */
     private boolean isOutdated;
 
-    Backlog(Cluster cluster, Survey survey) {
+    Backlog(Cluster cluster, Survey survey, MinIsr minIsr) {
         this.cluster = cluster;
         this.survey = survey;
+        this.minIsr = minIsr;
     }
 
     boolean needsPlan(boolean isCopying) {
@@ -106,6 +103,7 @@ final class Backlog {
         pinned.addAll(givenUp.keySet());
         Layout layout = survey.take(cluster.settings(), Survey.TRAFFIC_WINDOW_MS, pinned);
         Plan plan = Planner.plan(layout, goal);
+        stoppingWrites = plan.moves().stream().filter(minIsr::stopsWrites).collect(Collectors.toSet());
         adopt(new Situation(before.leaving, before.demoted, layout.upIds(), before.directories));
         unplanned = new HashMap<>(plan.obstacles());
         unplanned.keySet().removeAll(underWay);
@@ -148,7 +146,7 @@ final class Backlog {
         List<Move> released = waiting.stream().filter(gate::admits).toList();
         if (!released.isEmpty()) {
             List<Move> all = Stream.concat(ready.stream(), released.stream())
-                    .sorted(URGENT_FIRST)
+                    .sorted(byUrgency())
                     .toList();
             ready.clear();
             ready.addAll(all);
@@ -156,12 +154,23 @@ final class Backlog {
         reviewDueMs = cluster.nowMs() + REVIEW_MS;
     }
 
-    /** Up to this many moves that can begin now. They are all urgent, or none is. */
+    /** Among moves of the same kind, the fewer replicas a partition has left, the sooner it moves. */
+    private Comparator<Move> byUrgency() {
+        return Comparator.<Move, Boolean>comparing(move -> !move.isUrgent())
+                .thenComparing(move -> !stoppingWrites.contains(move))
+                .thenComparing(move -> !move.isRequired())
+                .thenComparingInt(move -> move.partition().isUnderReplicated()
+                        ? move.partition().isr().size()
+                        : Integer.MAX_VALUE);
+    }
+
+    /** Up to this many moves that can begin now. They are alike in {@link #isUrgent} and in {@link #goesFirst}. */
     List<Move> take(int most) {
         List<Move> taken = new ArrayList<>();
         Gate gate = new Gate();
         boolean isUrgent = isUrgent();
-        while (taken.size() < most && !ready.isEmpty() && isUrgent() == isUrgent) {
+        boolean goesFirst = goesFirst();
+        while (taken.size() < most && !ready.isEmpty() && isUrgent() == isUrgent && goesFirst() == goesFirst) {
             isUsed = true;
             Move move = ready.remove();
             if (gate.admits(move)) {
@@ -212,6 +221,11 @@ final class Backlog {
     /** Whether the next move is urgent. */
     boolean isUrgent() {
         return !ready.isEmpty() && ready.element().isUrgent();
+    }
+
+    /** Whether the next move is urgent or stops writes. */
+    boolean goesFirst() {
+        return isUrgent() || (!ready.isEmpty() && stoppingWrites.contains(ready.element()));
     }
 
     boolean hasReady() {

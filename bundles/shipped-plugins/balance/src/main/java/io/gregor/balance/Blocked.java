@@ -46,7 +46,7 @@ record Blocked(int partitions, String topics, String reason) {
         return all;
     }
 
-    private static Blocked of(List<String> topicOfEachPartition, String reason) {
+    static Blocked of(List<String> topicOfEachPartition, String reason) {
         Set<String> names = new TreeSet<>(topicOfEachPartition);
         String more = names.size() > MAX_TOPICS ? " and " + (names.size() - MAX_TOPICS) + " more" : "";
         return new Blocked(

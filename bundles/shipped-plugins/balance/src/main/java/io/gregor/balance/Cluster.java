@@ -134,13 +134,14 @@ public final class Cluster {
         return ids;
     }
 
-    /** A topic's {@code min.insync.replicas}. Asks a broker, which knows the defaults. */
+    /** A topic's {@code min.insync.replicas}. Asks a broker, which knows the defaults. A value that it hides counts as 1. */
     int minIsr(String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         var options = new DescribeConfigsOptions().timeoutMs(AdminCalls.TIMEOUT_MS);
         return get(admin.admin().describeConfigs(List.of(resource), options).all()).values().stream()
                 .flatMap(config -> Stream.ofNullable(config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)))
-                .mapToInt(entry -> Integer.parseInt(entry.value()))
+                .flatMap(entry -> Stream.ofNullable(entry.value()))
+                .mapToInt(Integer::parseInt)
                 .findFirst()
                 .orElse(1);
     }

@@ -154,7 +154,7 @@ public final class OrderCommands implements CommandProvider {
         BalanceSettings next = cluster.settings().withDemoted(known(call.arguments()));
         PlanTable plan = PlanTable.of(new Survey(cluster, DEMOTION_SURVEY_MS).take(next, 0, Set.of()), goal, next);
         if (call.has("--dry-run")) {
-            return plan.dryRun();
+            return plan.dryRun(List.of());
         }
         // Scripts follow a demotion with balance:wait, so it is an order too if none runs.
         boolean hasTask = !new StateTopic(cluster).isOffline();
@@ -171,7 +171,8 @@ public final class OrderCommands implements CommandProvider {
                     "the brokers are demoted, but still lead some partitions", Blocked.of(rest.obstacles())));
         }
         return plan.details(
-                "demote done: moves=" + plan.moves().size() + "/" + plan.moves().size() + " bytes=0.0MB/0.0MB");
+                "demote done: moves=" + plan.moves().size() + "/" + plan.moves().size() + " bytes=0.0MB/0.0MB",
+                List.of());
     }
 
     @ShellCommand(
@@ -244,8 +245,9 @@ public final class OrderCommands implements CommandProvider {
         call.progress("measuring sizes and traffic");
         PlanTable plan = plan(goal, cluster.settings().withLeaving(leaving), Survey.TRAFFIC_WINDOW_MS);
         refuseHopeless(goal, plan);
+        List<String> warnings = new MinIsr(cluster).warnings(plan.moves());
         if (call.has("--dry-run")) {
-            return plan.dryRun();
+            return plan.dryRun(warnings);
         }
         new StateTopic(cluster).problem().ifPresent(why -> {
             throw new IllegalArgumentException(why);
@@ -260,14 +262,19 @@ public final class OrderCommands implements CommandProvider {
         if (!leaving.isEmpty()) {
             values.put(BalanceSettings.LEAVING, BalanceSettings.text(next.leaving(), Set.of()));
         }
+        boolean waits = call.has("--wait") && call.context().isEmpty();
+        if (waits) {
+            warnings.forEach(warning -> call.progress("warning: " + warning));
+        }
         call.changeCluster(values);
-        if (call.has("--wait") && call.context().isEmpty()) {
-            return plan.afterwards(watch.follow(call, order));
+        if (waits) {
+            return plan.afterwards(watch.follow(call, order), warnings);
         }
         return plan.details(
                 next.isPaused()
                         ? "ordered, but paused until balance:resume"
-                        : "ordered; balance:wait shows the progress");
+                        : "ordered; balance:wait shows the progress",
+                warnings);
     }
 
     /** Half a decommission helps nobody, unless it saves endangered partitions. Half a balance does. */

@@ -59,8 +59,9 @@ final class OrderRun {
         this.progress = progress;
         throttles = new Throttles(cluster, calls);
         survey = new Survey(cluster, AdminCalls.TIMEOUT_MS);
-        backlog = new Backlog(cluster, survey);
-        moves = new ActiveMoves(calls, survey, progress, backlog);
+        MinIsr minIsr = new MinIsr(cluster);
+        backlog = new Backlog(cluster, survey, minIsr);
+        moves = new ActiveMoves(calls, survey, progress, backlog, minIsr);
     }
 
     boolean hasEnded() {
@@ -168,12 +169,13 @@ final class OrderRun {
         }
         BalanceSettings limits = cluster.settings();
         boolean isUrgent = backlog.isUrgent();
-        List<Move> next = backlog.take(moves.freePlaces(isUrgent ? limits.moves() : pace.of(limits.moves())));
+        boolean goesFirst = backlog.goesFirst();
+        List<Move> next = backlog.take(moves.freePlaces(goesFirst ? limits.moves() : pace.of(limits.moves())));
         if (!next.isEmpty()) {
             isHurrying = isUrgent;
             long unthrottledBytes = moves.begin(next, paced(limits.bytesPerSecond()));
             beginDueMs = cluster.nowMs()
-                    + (isUrgent
+                    + (goesFirst
                             ? 1_000 * unthrottledBytes / limits.bytesPerSecond()
                             : pace.restMs(unthrottledBytes, limits.bytesPerSecond()));
         }

@@ -24,7 +24,7 @@ record PlanTable(Layout layout, List<Move> moves, Map<TopicPartition, Obstacle> 
             "broker rack state replicas replicasAfter leaders leadersAfter sizeBytes sizeAfterBytes";
 
     /** The JSON names of {@link #details}. */
-    static final String JSON = "brokers{" + BROKERS_JSON + "} moves bytes timeMs message " + Blocked.JSON;
+    static final String JSON = "brokers{" + BROKERS_JSON + "} moves bytes timeMs message warnings " + Blocked.JSON;
 
     /** Its obstacles include those for which a move would wait. */
     static PlanTable of(Layout layout, Goal goal, BalanceSettings settings) {
@@ -102,24 +102,26 @@ record PlanTable(Layout layout, List<Move> moves, Map<TopicPartition, Obstacle> 
                         + Progress.size(Move.bytes(moves)) + " in time=" + Progress.time(timeMs()) + " or more";
     }
 
-    Map<String, Object> dryRun() {
-        return details("dry run: it would copy " + Progress.size(Move.bytes(moves)) + ", and nothing was changed");
+    Map<String, Object> dryRun(List<String> warnings) {
+        return details(
+                "dry run: it would copy " + Progress.size(Move.bytes(moves)) + ", and nothing was changed", warnings);
     }
 
     /** Once the order has succeeded, only its warnings still hold. */
-    Map<String, Object> afterwards(String message) {
-        Map<TopicPartition, Obstacle> warnings = new HashMap<>(obstacles);
-        warnings.values().removeIf(one -> !one.isWarning());
-        return new PlanTable(layout, moves, warnings, settings).details(message);
+    Map<String, Object> afterwards(String message, List<String> warnings) {
+        Map<TopicPartition, Obstacle> left = new HashMap<>(obstacles);
+        left.values().removeIf(one -> !one.isWarning());
+        return new PlanTable(layout, moves, left, settings).details(message, warnings);
     }
 
-    Map<String, Object> details(String message) {
+    Map<String, Object> details(String message, List<String> warnings) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("brokers", brokers());
         details.put("moves", moves.size());
         details.put("bytes", Move.bytes(moves));
         details.put("timeMs", Duration.ofMillis(timeMs()));
         details.put("message", message);
+        details.put("warnings", warnings);
         details.put("obstacles", Blocked.rows(Blocked.of(obstacles)));
         return details;
     }

@@ -97,11 +97,17 @@ record Throttles(Cluster cluster, AdminCalls calls) {
 
     /** Does nothing if the topic has the entries already. */
     void add(Progress.Step step) {
-        if (!step.throttled().isEmpty()
-                && entries(step.topic(), step.topicId())
-                        .filter(present -> !present.contains("*") && !present.containsAll(step.throttled()))
-                        .isPresent()) {
+        if (entries(step.topic(), step.topicId())
+                .filter(present -> !present.contains("*") && !present.containsAll(step.throttled()))
+                .isPresent()) {
             change(step, AlterConfigOp.OpType.APPEND, present -> present.containsAll(step.throttled()));
+        }
+    }
+
+    /** Removes the entries of a move that goes on. Does nothing if the topic has none of them. */
+    void lift(Progress.Step step) {
+        if (!Collections.disjoint(entries(step.topic(), step.topicId()).orElse(List.of()), step.throttled())) {
+            remove(step);
         }
     }
 

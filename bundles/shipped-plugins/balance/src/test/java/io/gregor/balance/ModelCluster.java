@@ -66,7 +66,8 @@ final class ModelCluster implements Time, ClusterMetadata, ClusterHealth, NodeSe
         Stream.concat(Throttles.RATES.stream(), Stream.of(BalanceSettings.OWN_RATE))
                 .filter(defaults::containsKey)
                 .forEach(key -> all.add(key + "=" + defaults.get(key)));
-        topics.forEach((name, topic) -> topic.settings.values().forEach(value -> all.add(name + "=" + value)));
+        topics.forEach((name, topic) -> Stream.ofNullable(topic.settings.get(Throttles.REPLICAS))
+                .forEach(value -> all.add(name + "=" + value)));
         return all;
     }
 

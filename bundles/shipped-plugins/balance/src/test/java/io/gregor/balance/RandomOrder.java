@@ -77,6 +77,7 @@ final class RandomOrder {
             model.topics.get("t0").settings().put(Throttles.REPLICAS, ENTRY_OF_OPERATOR);
             throttlesOfOperator.add("t0=" + ENTRY_OF_OPERATOR);
         }
+        model.topics.get("t1").settings().put("min.insync.replicas", "" + random.nextInt(1, 4));
     }
 
     private void order() {

@@ -38,7 +38,7 @@ public record Move(Layout.Partition partition, List<Integer> to, String disk, bo
      */
     public Optional<Obstacle> obstacle(int leader, List<Integer> isr, Collection<Integer> available) {
         List<Integer> receivers = receivers();
-        List<Integer> needed = isRequired && to.size() >= partition.replicas().size() ? receivers : to;
+        List<Integer> needed = needed();
         List<Integer> down =
                 needed.stream().filter(id -> !available.contains(id)).toList();
         if (!down.isEmpty()) {
@@ -50,6 +50,17 @@ public record Move(Layout.Partition partition, List<Integer> to, String disk, bo
         return needed.stream().allMatch(id -> isr.contains(id) || receivers.contains(id))
                 ? Optional.empty()
                 : Optional.of(Obstacle.OUT_OF_SYNC);
+    }
+
+    /** How many replicas are in sync when it begins: those that are now, and those that it waits for. */
+    public int inSyncAtStart() {
+        return (int) partition.replicas().stream()
+                .filter(id -> partition.isr().contains(id) || needed().contains(id))
+                .count();
+    }
+
+    private List<Integer> needed() {
+        return isRequired && to.size() >= partition.replicas().size() ? receivers() : to;
     }
 
     public long bytes() {
