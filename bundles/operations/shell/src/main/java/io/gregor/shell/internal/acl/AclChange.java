@@ -31,9 +31,9 @@ import org.apache.kafka.common.resource.ResourceType;
  * The ACLs that one command really adds or removes. In the journal, each is a subject {@code
  * acl/RESOURCE/PATTERN/NAME/PRINCIPAL/HOST/OPERATION/PERMISSION}, in the order of {@code acl:list}. Immutable.
  *
- * @param misses a warning for each ACL that was to be removed, but does not exist
+ * @param warnings about what was asked for: names that are no patterns, and ACLs to remove that do not exist
  */
-public record AclChange(boolean isAddition, List<AclBinding> acls, List<String> misses) {
+public record AclChange(boolean isAddition, List<AclBinding> acls, List<String> warnings) {
     private static final String KIND = "acl";
 
     AclChange(boolean isAddition, List<AclBinding> acls) {
@@ -48,7 +48,7 @@ public record AclChange(boolean isAddition, List<AclBinding> acls, List<String> 
     /** Leaves out those that exist, so that an undo keeps them. */
     static AclChange adding(List<AclBinding> wanted, Set<AclBinding> present) {
         return new AclChange(
-                true, wanted.stream().filter(acl -> !present.contains(acl)).toList());
+                true, wanted.stream().filter(acl -> !present.contains(acl)).toList(), Wildcards.warnings(wanted));
     }
 
     static AclChange removing(List<AclBindingFilter> filters, Set<AclBinding> present) {
@@ -86,7 +86,7 @@ public record AclChange(boolean isAddition, List<AclBinding> acls, List<String> 
                         + (isAddition ? " was added again since; use acl:add" : " was removed since; use acl:remove"));
             }
         }
-        return new AclChange(isAddition, acls);
+        return isAddition ? adding(acls, present) : new AclChange(false, acls);
     }
 
     Set<AclBinding> appliedTo(Set<AclBinding> present) {

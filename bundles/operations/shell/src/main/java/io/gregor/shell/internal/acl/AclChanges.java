@@ -78,7 +78,8 @@ public final class AclChanges {
         Set<AclBinding> present = present();
         AclChange change = plan.apply(present);
         if (change.acls().isEmpty()) {
-            return change.subjects().result(Subjects.NONE, isDryRun, "unchanged: these ACLs exist already", List.of());
+            return change.subjects()
+                    .result(Subjects.NONE, isDryRun, "unchanged: these ACLs exist already", change.warnings());
         }
         AclReview review = new AclReview(change, present, node.values().originals());
         List<String> warnings = new ArrayList<>(review.objections(nodes));
@@ -86,7 +87,7 @@ public final class AclChanges {
             throw new IllegalArgumentException(
                     "refused, nothing was changed: " + String.join("; ", warnings) + "; --force does it anyway");
         }
-        warnings.addAll(change.misses());
+        warnings.addAll(change.warnings());
         warnings.addAll(review.warnings());
         String message = "acls=" + change.acls().size() + (isDryRun ? " would be" : "")
                 + (change.isAddition() ? " added" : " removed");

@@ -2,6 +2,7 @@ package io.gregor.shell.internal.quota;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.shell.internal.QuotaPrecedence;
+import io.gregor.shell.internal.acl.Wildcards;
 import io.gregor.shell.internal.change.Subjects;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,10 +87,21 @@ public record QuotaChange(ClientQuotaEntity entity, Map<String, @Nullable Double
         return Subjects.path(parts);
     }
 
-    /** Names the quotas that apply instead of a new one, and those that take the place of a removed one. */
+    /**
+     * Names the quotas that apply instead of a new one, and those that take the place of a removed one. Before them come
+     * the names of a new one that only look like patterns.
+     */
     List<String> warnings(ClientQuotasImage quotas) {
         QuotaPrecedence precedence = new QuotaPrecedence(quotas);
         List<String> all = new ArrayList<>();
+        if (values.values().stream().anyMatch(Objects::nonNull)) {
+            new TreeMap<>(entity.entries()).forEach((type, name) -> Wildcards.warning(
+                            type,
+                            Objects.toString(name, ""),
+                            "give each its own quota, or use " + QuotaWords.OPTIONS.get(type)
+                                    + "-defaults for all without one")
+                    .ifPresent(all::add));
+        }
         values.forEach((key, value) -> {
             List<ClientQuotaEntity> others =
                     value == null ? precedence.overriddenBy(entity, key) : precedence.overriding(entity, key);

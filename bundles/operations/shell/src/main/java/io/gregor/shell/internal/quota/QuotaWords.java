@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the arguments of {@code quota:set} and {@code quota:unset}. Owned by the thread that runs the command. */
 public record QuotaWords(ParsedArguments words) {
     /** The options of {@code kafka-configs.sh}, by the type of entity. */
-    private static final Map<String, String> OPTIONS = Map.of(
+    static final Map<String, String> OPTIONS = Map.of(
             ClientQuotaEntity.USER, "--user", ClientQuotaEntity.CLIENT_ID, "--client", ClientQuotaEntity.IP, "--ip");
 
     public QuotaChange setting() {

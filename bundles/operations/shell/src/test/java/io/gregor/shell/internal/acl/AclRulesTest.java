@@ -50,11 +50,44 @@ class AclRulesTest {
         "User:a READ topic:t*, name=t* is no pattern",
         "User:a READ topic:* --prefixed, name=* is no pattern",
         "User:a READ topic:, resource=TOPIC needs a name",
+        "User:a READ topic:t --host 10.0.*, host=10.0.* must be",
+        "User:a READ topic:a*b, name=a*b can fit no topic",
         "User:a READ topic:t --host localhost, host=localhost must be",
         "User:a READ topic:t --host 10.0.0.0/33, host=10.0.0.0/33 must be"
     })
     void anAclThatCouldNeverMatchIsRefused(String line, String message) {
         assertThatThrownBy(() -> acls(line)).hasMessageStartingWith(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "User:vendor-* ALL topic:t topic:u --deny, principal=User:vendor-*, use User:*",
+        "User:vendor-? READ topic:t, principal=User:vendor-?, its own ACL",
+        "Group:* READ topic:t, principal=Group:*, use User:*",
+        "User:a READ group:*-eu, name=*-eu, --prefixed",
+        "User:a WRITE transactional_id:a*b --prefixed, name=a*b, --prefixed"
+    })
+    void aWildcardThatIsTakenLiterallyIsWarnedOfUnlessItIsRemoved(String line, String name, String wayOut) {
+        Set<AclBinding> present = acls(line);
+        AclChange removal = removal(line, present);
+        List<String> warnings = addition(line, Set.of()).warnings();
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith(name + " is no pattern")
+                .contains(wayOut);
+        assertThat(addition(line, present).warnings()).isEqualTo(warnings);
+        assertThat(AclChange.undoing(entry(removal.subjects(), "applied"), Set.of())
+                        .warnings())
+                .isEqualTo(warnings);
+        assertThat(removal.warnings()).isEmpty();
+    }
+
+    @Test
+    void theWildcardsOfKafkaNeedNoWarning() {
+        assertThat(addition("User:* READ topic:* group:* --host *", Set.of()).warnings())
+                .isEmpty();
     }
 
     @Test
@@ -63,7 +96,7 @@ class AclRulesTest {
                 "User:a READ,WRITE topic:t topic:*", "User:a ALL topic:t --deny", "User:a READ topic:t --prefixed");
 
         assertThat(removal("User:a ANY topic:t", present).acls()).hasSameElementsAs(acls("User:a READ,WRITE topic:t"));
-        assertThat(removal("User:a READ topic:t topic:typo", present).misses())
+        assertThat(removal("User:a READ topic:t topic:typo", present).warnings())
                 .containsExactly("no ACL has operation=READ host=* on TOPIC typo");
         assertThatThrownBy(() -> removal("User:a ALL topic:t", present)).hasMessageStartingWith("no such ACL");
     }

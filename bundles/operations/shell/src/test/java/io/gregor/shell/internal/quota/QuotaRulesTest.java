@@ -56,6 +56,24 @@ class QuotaRulesTest {
                         "key=request_percentage may still be limited by the quota of client-id=<default>; see quota:list");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--client import-*, client-id=import-*, --client-defaults",
+        "--user *-eu --client-defaults, user=*-eu, --user-defaults",
+        "--user a --client app-?, client-id=app-?, --client-defaults"
+    })
+    void aWildcardIsWarnedOfUnlessItsQuotaIsRemoved(String entity, String name, String wayOut) {
+        ClientQuotasImage quotas = stored(entity + RATE + 1);
+
+        assertThat(set(entity + RATE + 2).warnings(quotas))
+                .singleElement()
+                .asString()
+                .startsWith(name + " is no pattern")
+                .contains(wayOut);
+        assertThat(new QuotaWords(words("unset", entity)).unsetting(quotas).warnings(quotas))
+                .isEmpty();
+    }
+
     @Test
     void anUndoRestoresTheValueUnlessItWasChangedSince() {
         String line = "--user CN=a/b --client-defaults" + RATE;
