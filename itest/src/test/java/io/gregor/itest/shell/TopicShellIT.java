@@ -52,6 +52,19 @@ class TopicShellIT {
         assertThat(node.shell("topic:read made --count 0").status()).isEqualTo(2);
     }
 
+    /** No other topic of the shared node comes near this size. */
+    @Test
+    void warnsOfADefaultThatKeepsFewerRecords() {
+        lines("topic:create kept");
+        String limit = "log.retention.bytes=999999999999";
+        String warning = "warning: with " + limit + ", topics=";
+
+        assertThat(node.shell("config:set " + limit + " --cluster --dry-run").output()).contains(warning);
+        assertThat(node.shell("config:set " + limit).output()).contains(warning);
+        assertThat(node.shell("config:unset log.retention.bytes").output()).doesNotContain("warning");
+        assertThat(node.shell("change:undo --dry-run -o json").output()).contains("with " + limit);
+    }
+
     @Test
     void aKeyGoesWhereJavasProducerSendsIt() throws Exception {
         lines("topic:create keyed --partitions 5");

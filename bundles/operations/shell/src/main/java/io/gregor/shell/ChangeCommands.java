@@ -122,7 +122,7 @@ public final class ChangeCommands implements CommandSet {
                 .findFirst()
                 .filter(ChangeCommands::isOfCluster)
                 .map(entry -> undoInCluster(Caller.of(session), entry, words))
-                .orElseGet(() -> changes.undo(session, number, isDryRun).with("warnings", List.of()));
+                .orElseGet(() -> changes.undo(session, number, isDryRun));
     }
 
     /** A deletion counts, so that whoever tries to take one back does not undo the change before it. */
@@ -144,7 +144,7 @@ public final class ChangeCommands implements CommandSet {
         }
         return QuotaChange.isIn(entry)
                 ? quotas.undo(caller, entry, words.has("--dry-run"))
-                : topics.undo(caller, entry, words.has("--dry-run")).with("warnings", List.of());
+                : topics.undo(caller, entry, words.has("--dry-run"));
     }
 
     private JournalText visibleJournal(CommandSession session) {

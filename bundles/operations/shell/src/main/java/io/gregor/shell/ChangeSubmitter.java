@@ -8,6 +8,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.secrets.PluginKeys;
@@ -26,6 +27,7 @@ import io.gregor.shell.internal.change.StepGroup;
 import io.gregor.shell.internal.change.StepPlan;
 import io.gregor.shell.internal.change.StepwiseChange;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.topic.BrokerRetentionWarning;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -58,6 +60,7 @@ public final class ChangeSubmitter {
     private static final Duration PROGRESS = Duration.ofMillis(500);
 
     private final NodeConfig fixed;
+    private final ClusterAccess cluster;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LiveConfig live;
@@ -71,10 +74,11 @@ public final class ChangeSubmitter {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<NodeReconfigurable> parts = List.of();
 
-    /** Takes the static configuration. */
+    /** Called by Declarative Services. */
     @Activate
-    public ChangeSubmitter(@Reference NodeConfig fixed) {
+    public ChangeSubmitter(@Reference NodeConfig fixed, @Reference ClusterAccess cluster) {
         this.fixed = fixed;
+        this.cluster = cluster;
     }
 
     /**
@@ -94,6 +98,12 @@ public final class ChangeSubmitter {
     /** Returns a snapshot of the settings. */
     CurrentSettings current() {
         return CurrentSettings.of(live(), live().reloaded().orElse(fixed), PluginKeys.of(parts));
+    }
+
+    /** Returns what warns of a change that deletes records. It compares with the present settings, so take it first. */
+    BrokerRetentionWarning retentionWarning() {
+        ServedMetadata served = cluster.metadata;
+        return new BrokerRetentionWarning(current(), served == null ? null : served.image());
     }
 
     /**
@@ -157,12 +167,21 @@ public final class ChangeSubmitter {
         Caller caller = Caller.of(session);
         CheckedChanges.checkUndo(caller, journal(), number, isDryRun);
         Optional<StepGroup> steps = StepGroup.of(journal(), number);
+        List<String> warnings = steps.map(StepGroup::entry)
+                .or(() ->
+                        journal().stream().filter(one -> one.number() == number).findFirst())
+                .map(entry -> retentionWarning().ofUndo(entry))
+                .orElse(List.of());
         if (steps.isPresent()) {
-            return new StepwiseChange(config, changeProgress(session)).undo(steps.get(), caller, isDryRun);
+            return new StepwiseChange(config, changeProgress(session))
+                    .undo(steps.get(), caller, isDryRun)
+                    .withWarnings(warnings);
         }
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
         CompletableFuture<Outcome> change = config.undo(number, caller.user(), caller.source(), isDryRun);
-        return changeProgress(session).until(change, isDryRun, made -> isDryRun ? reversed : changed(made));
+        return changeProgress(session)
+                .until(change, isDryRun, made -> isDryRun ? reversed : changed(made))
+                .withWarnings(warnings);
     }
 
     /** Returns the recorded changes, newest first. */

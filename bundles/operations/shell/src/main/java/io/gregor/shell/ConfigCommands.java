@@ -15,6 +15,7 @@ import io.gregor.shell.internal.CurrentSettings;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.felix.service.command.CommandSession;
@@ -28,6 +29,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class ConfigCommands implements CommandSet {
     private static final String CLUSTER = "--cluster";
     private static final String REVEAL = "--reveal";
+    private static final String JSON = ChangeSubmitter.JSON + " warnings";
 
     private final ChangeSubmitter changes;
     private final RolloutCommands rollouts;
@@ -53,11 +55,11 @@ public final class ConfigCommands implements CommandSet {
         ChangeSubmitter.STEPWISE + "config:set num.replica.fetchers=8 --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    @JsonNames(ChangeSubmitter.JSON)
+    @JsonNames(JSON)
     public Details set(CommandSession session, ParsedArguments words) {
         ConfigEdit edit = new ConfigEdit(changes.current(), scope(words));
         words.pairs(words.from(0)).forEach(edit::set);
-        return changes.apply(session, edit, words);
+        return apply(session, edit, words);
     }
 
     @Command(name = "config:unset", example = "config:unset max.connections.per.ip")
@@ -68,7 +70,7 @@ public final class ConfigCommands implements CommandSet {
         ChangeSubmitter.STEPWISE + "config:unset num.io.threads --stepwise",
         "[--dry-run]: validates the change without applying it"
     })
-    @JsonNames(ChangeSubmitter.JSON)
+    @JsonNames(JSON)
     public Details unset(CommandSession session, ParsedArguments words) {
         Scope scope = scope(words);
         CurrentSettings current = changes.current();
@@ -81,7 +83,7 @@ public final class ConfigCommands implements CommandSet {
             }
             edit.delete(key);
         }
-        return changes.apply(session, edit, words);
+        return apply(session, edit, words);
     }
 
     @Command(
@@ -128,6 +130,11 @@ public final class ConfigCommands implements CommandSet {
     })
     public Details rollout(CommandSession session, ParsedArguments words) {
         return rollouts.run(session, RolloutKind.SETTINGS, words.pairs(words.from(0)), words, true);
+    }
+
+    private Details apply(CommandSession session, ConfigEdit edit, ParsedArguments words) {
+        List<String> warnings = changes.retentionWarning().ofChange(scope(words), edit.values());
+        return changes.apply(session, edit, words).withWarnings(warnings);
     }
 
     private static Scope scope(ParsedArguments words) {

@@ -11,6 +11,7 @@ import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.topic.BrokerRetentionWarning;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,6 +32,7 @@ public final class ReloadCommands implements CommandSet {
     private static final String LATE = "the reload goes on, change:list shows its result";
 
     private final ConfigReload file;
+    private final ChangeSubmitter changes;
 
     /** The launcher's; an embedded node has none. */
     @Reference(
@@ -41,8 +43,9 @@ public final class ReloadCommands implements CommandSet {
 
     /** Called by Declarative Services. */
     @Activate
-    public ReloadCommands(@Reference ConfigReload file) {
+    public ReloadCommands(@Reference ConfigReload file, @Reference ChangeSubmitter changes) {
         this.file = file;
+        this.changes = changes;
     }
 
     @Command(
@@ -54,16 +57,17 @@ public final class ReloadCommands implements CommandSet {
                     docs/reference/configuration.md#reloading-the-file.""")
     @Descriptor("reads the configuration file and logback.xml again, and applies what can change live")
     @Arguments("[--dry-run]: validates the configuration file's changes without applying them")
-    @JsonNames("change dryRun before after overridden needRestart loggingReloaded")
+    @JsonNames("change dryRun before after overridden needRestart warnings loggingReloaded")
     public Details reload(CommandSession session, ParsedArguments words) {
         boolean isDryRun = words.has("--dry-run");
         ProgressWaiter waiter = new ProgressWaiter(ProgressWaiter.console(session), () -> "", STEP);
+        BrokerRetentionWarning retention = changes.retentionWarning();
         Result result = waiter.until(file.reload(Caller.of(session).user(), isDryRun), LATE);
         if (result.outcome().error().isFailure()) {
             throw new IllegalArgumentException("refused, nothing was changed: "
                     + Printable.of(result.outcome().error().messageWithFallback()));
         }
-        Details details = describe(result, isDryRun);
+        Details details = describe(result, isDryRun).withWarnings(retention.ofReload(result.before(), result.after()));
         String report = waiter.until(result.outcome().after(), LATE);
         if (!report.isEmpty()) {
             details.printLines(report);

@@ -121,14 +121,19 @@ public final class TopicChanges implements SettingChanges {
         return make(caller, back.topic(), plan, isDryRun, entry.number()).details(isDryRun);
     }
 
-    private record Made(Table changes, @Nullable Long number, String message) {
+    private record Made(Table changes, @Nullable Long number, String message, List<String> warnings) {
         OfTopic forPlugin() {
-            return new OfTopic(message, changes);
+            return new OfTopic(
+                    warnings.isEmpty() ? message : message + "; warning: " + String.join("; ", warnings), changes);
         }
 
         Details details(boolean isDryRun) {
             return ChangeProgress.result(
-                    number == null && !isDryRun ? Preview.none() : Preview.of("", changes), number, isDryRun, message);
+                            number == null && !isDryRun ? Preview.none() : Preview.of("", changes),
+                            number,
+                            isDryRun,
+                            message)
+                    .withWarnings(warnings);
         }
     }
 
@@ -166,14 +171,14 @@ public final class TopicChanges implements SettingChanges {
         keys.forEach(key ->
                 table.add(key, cell(before.apply(key), after.apply(key)), cell(after.apply(key), before.apply(key))));
         String subject = "topic=" + change.topic();
-        String warning = RetentionWarning.of(change, previous, defaults)
-                .map(text -> "; warning: " + text)
-                .orElse("");
+        List<String> warnings =
+                RetentionWarning.of(change, previous, defaults).stream().toList();
         if (keys.isEmpty() || isDryRun) {
             return new Made(
                     table,
                     null,
-                    subject + (keys.isEmpty() ? " has these values already" : " would be changed" + warning));
+                    subject + (keys.isEmpty() ? " has these values already" : " would be changed"),
+                    warnings);
         }
         // Somebody else may replace the new values at once, so any value but the previous one ends the wait.
         cluster.await(now -> {
@@ -182,7 +187,7 @@ public final class TopicChanges implements SettingChanges {
         });
         long number = new Subjects(change.subjects(image, keys, before), change.subjects(image, keys, after))
                 .writeTo(journal, caller, undoes);
-        return new Made(table, number, subject + " changed" + Subjects.wayBack(number) + warning);
+        return new Made(table, number, subject + " changed" + Subjects.wayBack(number), warnings);
     }
 
     private static Function<String, @Nullable String> shown(

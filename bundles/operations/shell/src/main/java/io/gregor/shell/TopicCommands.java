@@ -7,6 +7,7 @@ import io.gregor.shell.internal.Caller;
 import io.gregor.shell.internal.Command;
 import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
+import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.topic.TopicChange;
@@ -152,7 +153,7 @@ public final class TopicCommands implements CommandSet {
         "KEY=VALUE...: a topic setting of Kafka or of a plugin",
         "[--dry-run]: validates the change without applying it"
     })
-    @JsonNames("change dryRun changes{key before after} message")
+    @JsonNames(Subjects.JSON)
     public Details set(CommandSession session, ParsedArguments words) {
         return changes.apply(
                 Caller.of(session),
@@ -167,7 +168,7 @@ public final class TopicCommands implements CommandSet {
         "KEY...: keys that are set on it",
         "[--dry-run]: validates the change without applying it"
     })
-    @JsonNames("change dryRun changes{key before after} message")
+    @JsonNames(Subjects.JSON)
     public Details unset(CommandSession session, ParsedArguments words) {
         Caller caller = Caller.of(session);
         caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, words.word(0));

@@ -133,7 +133,7 @@ public final class ConfigEdit {
     }
 
     /** The keys and their new values; null deletes. */
-    Map<String, @Nullable String> values() {
+    public Map<String, @Nullable String> values() {
         return Collections.unmodifiableMap(values);
     }
 }

@@ -82,13 +82,12 @@ public record Subjects(Map<String, String> before, Map<String, String> after) {
     public Details result(long number, boolean isDryRun, String message, List<String> warnings) {
         Table table = new Table("SUBJECT=key", "BEFORE", "AFTER");
         names().forEach(name -> table.add(name, before.get(name), after.get(name)));
-        Details result = ChangeProgress.result(
-                names().isEmpty() ? Preview.none() : Preview.of("", table),
-                number == NONE ? null : number,
-                isDryRun,
-                Printable.of(message) + wayBack(number));
-        warnings.forEach(warning -> result.print("warning: " + warning));
-        return result.with("warnings", warnings);
+        return ChangeProgress.result(
+                        names().isEmpty() ? Preview.none() : Preview.of("", table),
+                        number == NONE ? null : number,
+                        isDryRun,
+                        Printable.of(message) + wayBack(number))
+                .withWarnings(warnings);
     }
 
     /** The end of the message about a recorded change. */

@@ -67,6 +67,12 @@ public final class Details implements Output {
         return this;
     }
 
+    /** Adds a line for each warning to the text, and {@code warnings} to JSON, where the console looks for them. */
+    public Details withWarnings(List<String> warnings) {
+        warnings.forEach(warning -> print("warning: " + warning));
+        return with("warnings", warnings);
+    }
+
     /** Adds {@link #notes}. */
     public Details withNotes(List<String> more) {
         more.forEach(note -> notes.add(Printable.of(note)));

@@ -19,6 +19,7 @@ class RetentionWarningTest {
         "'', retention.ms, 999, retention.ms=999",
         "retention.ms=-1, retention.ms, 5000, retention.ms=5000",
         "retention.ms=2000, retention.ms, , the default retention.ms",
+        "remote.storage.enable=true, local.retention.ms, 7, local.retention.ms=7",
         "'', retention.bytes, 7, retention.bytes=7",
         "'', cleanup.policy, 'delete, compact', cleanup.policy=compact",
         "cleanup.policy=compact, cleanup.policy, , the default retention.ms"
@@ -31,6 +32,7 @@ class RetentionWarningTest {
     @CsvSource({
         "'', retention.ms, 1000",
         "'', retention.ms, -1",
+        "'', local.retention.ms, 7",
         "retention.ms=5, retention.ms, ",
         "cleanup.policy=compact, retention.ms, 1",
         "'', cleanup.policy, ''",
