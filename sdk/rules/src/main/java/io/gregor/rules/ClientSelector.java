@@ -15,6 +15,8 @@ public record ClientSelector(Names principals, Names except, Names clientIds) {
     /** The fields that {@link #of} reads, for {@link RuleJson#only} and {@link RuleJson#withOptions}. */
     public static final List<String> FIELDS = List.of("principal", "except", "client");
 
+    static final List<String> OF_PRINCIPALS = List.of("principal", "except");
+
     /**
      * Reads the {@link #FIELDS} of a rule. A rule without them selects all clients.
      *
@@ -25,6 +27,20 @@ public record ClientSelector(Names principals, Names except, Names clientIds) {
                 Names.ofPrincipals(rule.texts("principal")),
                 Names.ofPrincipals(rule.texts("except")),
                 new Names(rule.texts("client")));
+    }
+
+    /**
+     * A line for each principal of a rule that looks like a list, and so probably fits no client. Such a name is not split,
+     * because a split exception would exempt clients to which the rule has applied so far.
+     */
+    public static List<String> warnings(RuleJson rule) {
+        return OF_PRINCIPALS.stream()
+                .flatMap(field -> rule.texts(field).stream()
+                        .filter(Names::looksLikeList)
+                        .map(name -> field + "=\"" + name.replaceAll("\\p{Cntrl}", "?")
+                                + "\" is read as one name; for several, set the rule again with --" + field
+                                + " User:a,User:b"))
+                .toList();
     }
 
     /** Whether the rule applies to the sender of a request. */

@@ -1,6 +1,7 @@
 package io.gregor.rules;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.requests.RequestContext;
 
 /**
@@ -11,6 +12,9 @@ import org.apache.kafka.common.requests.RequestContext;
  * @param sparesInternalTopics whether a lone {@code *} leaves out the names that begin with two underscores
  */
 public record Names(List<String> patterns, boolean sparesInternalTopics) {
+    /** A comma before a type. In a certificate's name, a comma is escaped or comes before {@code OU=} or the like. */
+    private static final Pattern BETWEEN_PRINCIPALS = Pattern.compile("(?<![\\\\\\s])\\s*+,\\s*+(?=[\\w.-]++:)");
+
     /** Copies the patterns without a check. */
     public Names {
         patterns = List.copyOf(patterns);
@@ -85,6 +89,18 @@ public record Names(List<String> patterns, boolean sparesInternalTopics) {
             }
         }
         return new Names(patterns);
+    }
+
+    /** Splits a typed list such as {@code User:a,User:b}. Never split a stored name, which must keep its meaning. */
+    static List<String> splitPrincipals(String typed) {
+        return List.of(BETWEEN_PRINCIPALS.split(typed, -1));
+    }
+
+    /** Whether one principal was probably meant as several. The commas of a certificate's name do not count. */
+    static boolean looksLikeList(String principal) {
+        return splitPrincipals(principal).size() > 1
+                || principal.matches("(?s).*[,;\\s]User:.*")
+                || (principal.contains(",") && !principal.contains("="));
     }
 
     /** The principal of a request as ACLs name it. Use this instead of {@code toString}, which a subclass may change. */

@@ -126,11 +126,21 @@ public record RuleJson(ObjectNode fields) {
         return new RuleJson(fields.deepCopy().remove(names));
     }
 
-    /** A copy with a field NAME for each option {@code --NAME} that the user has given, among {@code names}. */
+    /**
+     * A copy with a field NAME for each option {@code --NAME} that the user has given, among {@code names}. The options
+     * {@code --principal} and {@code --except} also take a list such as {@code User:a,User:b}, as {@link #describe} prints it.
+     */
     public RuleJson withOptions(CommandCall call, List<String> names) {
         RuleJson all = this;
         for (String name : names) {
-            all = all.with(name, call.options("--" + name));
+            List<String> typed = call.options("--" + name);
+            all = all.with(
+                    name,
+                    ClientSelector.OF_PRINCIPALS.contains(name)
+                            ? typed.stream()
+                                    .flatMap(list -> Names.splitPrincipals(list).stream())
+                                    .toList()
+                            : typed);
         }
         return all;
     }

@@ -6,6 +6,7 @@ import io.gregor.api.shell.Panel;
 import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.Durations;
 import io.gregor.rules.Names;
 import io.gregor.rules.RuleJson;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -93,7 +95,10 @@ public final class FaultCommands implements CommandProvider {
         Map<String, @Nullable String> values = deletions(other -> !other.lasts(nowMs));
         values.put(FaultRule.PREFIX + rule.name, rule.json.toString());
         return "fault=" + rule.name + " until=" + Instant.ofEpochSecond(untilMs / 1000) + ": "
-                + call.changeCluster(values);
+                + call.changeCluster(values)
+                + ClientSelector.warnings(rule.json).stream()
+                        .map(line -> "; warning: " + line)
+                        .collect(Collectors.joining());
     }
 
     @ShellCommand(
@@ -146,6 +151,7 @@ public final class FaultCommands implements CommandProvider {
                     rule.hits.sum(),
                     rule.times == 0 ? null : Events.result(faults.turns.left(rule)),
                     Duration.ofMillis(Math.max(0, rule.untilMs - faults.time.milliseconds())));
+            ClientSelector.warnings(rule.json).forEach(line -> rows.note("fault=" + rule.name + ": " + line));
         }
         return rows;
     }

@@ -5,6 +5,7 @@ import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.RuleJson;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +84,14 @@ public final class Faults implements AutoCloseable {
         before.stream().filter(rule -> !next.contains(rule)).forEach(FaultRule::remove);
         next.stream()
                 .filter(rule -> !before.contains(rule) && rule.lasts(time.milliseconds()))
-                .forEach(rule -> LOGGER.warn(
-                        "requests are harmed on purpose: fault={} rule={}; fault:unset ends it", rule.name, rule.json));
+                .forEach(rule -> {
+                    LOGGER.warn(
+                            "requests are harmed on purpose: fault={} rule={}; fault:unset ends it",
+                            rule.name,
+                            rule.json);
+                    ClientSelector.warnings(rule.json)
+                            .forEach(line -> LOGGER.warn("a fault may miss its clients: fault={} {}", rule.name, line));
+                });
     }
 
     /** In the order of their names. */

@@ -97,6 +97,7 @@ class FaultsTest {
                 "--client=other*",
                 "--principal=User:bob",
                 "--except=User:*",
+                "--except=User:bob,User:*",
                 "--node=7",
                 "--api=Metadata --topic=other"
             })
@@ -104,6 +105,16 @@ class FaultsTest {
         set("cut disconnect " + selector);
 
         assertThat(send(faults).hasPassed()).isTrue();
+    }
+
+    @Test
+    void aNameThatLooksLikeAListGetsAWarning() {
+        assertThat(commands.set(FakeCommandCall.of("cut", "disconnect", "--principal=User:a,b")))
+                .contains("is read as one name");
+
+        set("cut disconnect --principal=User:a,b");
+
+        assertThat(commands.list(FakeCommandCall.of()).notes().toString()).contains("is read as one name");
     }
 
     @Test

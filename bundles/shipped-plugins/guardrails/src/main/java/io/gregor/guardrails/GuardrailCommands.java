@@ -8,6 +8,7 @@ import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
 import io.gregor.guardrails.Guardrails.Cost;
 import io.gregor.guardrails.Guardrails.Hit;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.Names;
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.RuleReport;
@@ -89,6 +90,7 @@ public final class GuardrailCommands implements CommandProvider {
         }
         RuleWarnings warnings = new RuleWarnings(rule, new RuleReport());
         before.ifPresent(warnings::ofChange);
+        ClientSelector.warnings(json).forEach(warnings::warn);
         warnings.ofEffect(guardrails);
         return warnings.report()
                 .result("rule=" + name + " mode=" + Words.of(rule.mode) + ": "
@@ -104,15 +106,12 @@ public final class GuardrailCommands implements CommandProvider {
                         "clear=" + selector + " must be one of " + String.join(", ", Guardrail.SELECTORS));
             }
         }
-        // A comma alone is no mistake in a principal, whose name may be that of a certificate.
-        Map.of("software", ",", "principal", ",User:", "except", ",User:").forEach((selector, separator) -> {
-            for (String value : call.options("--" + selector)) {
-                if (value.contains(separator)) {
-                    throw new IllegalArgumentException(
-                            selector + "=" + value + " must be one name; repeat the option for several");
-                }
+        for (String software : call.options("--software")) {
+            if (software.contains(",")) {
+                throw new IllegalArgumentException(
+                        "software=" + software + " must be one name; repeat the option for several");
             }
-        });
+        }
     }
 
     @ShellCommand(
@@ -180,6 +179,7 @@ public final class GuardrailCommands implements CommandProvider {
                         rule.json.describe(Guardrail.SELECTORS),
                         hits.getOrDefault(rule.name, 0L)));
         for (Guardrail rule : guardrails.rules()) {
+            ClientSelector.warnings(rule.json).forEach(line -> rows.note("rule=" + rule.name + ": " + line));
             try {
                 Names.checkTopics(rule.json.texts("topic"));
             } catch (IllegalArgumentException impossible) {

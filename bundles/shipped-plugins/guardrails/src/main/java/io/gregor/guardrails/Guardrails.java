@@ -5,6 +5,7 @@ import io.gregor.api.cluster.ClusterAdmin;
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.ClusterState;
 import io.gregor.api.metrics.PluginMetrics;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.ClusterTally;
 import io.gregor.rules.Tally;
 import io.gregor.rules.Words;
@@ -17,6 +18,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the filters and the commands share: the rules in effect, the connections, and the counts. Shared: any thread. */
 @Component(service = Guardrails.class, immediate = true)
@@ -37,6 +40,7 @@ public final class Guardrails implements AutoCloseable {
         REQUESTS
     }
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(Guardrails.class);
     private static final int MAX_RULES = 100;
     private static final int CONNECTIONS = 50_000;
 
@@ -69,7 +73,7 @@ public final class Guardrails implements AutoCloseable {
         defaults = new DefaultsLookup(admin, metadata.nodeId(), time);
         node.own(StoredRules.PREFIX, values -> {
             List<Guardrail> next = parse(values);
-            return () -> rules = next;
+            return () -> replace(next);
         });
         hitRequests = metrics.counter("guardrail_hits", "rule", "mode");
         costs = new ClusterTally<>("guardrails-costs", Cost.class, state, metadata);
@@ -85,6 +89,13 @@ public final class Guardrails implements AutoCloseable {
         return stored.stream()
                 .map(rule -> find(rule.name).filter(rule::isSameAs).orElse(rule))
                 .toList();
+    }
+
+    private void replace(List<Guardrail> next) {
+        List<Guardrail> before = rules;
+        rules = next;
+        next.stream().filter(rule -> !before.contains(rule)).forEach(rule -> ClientSelector.warnings(rule.json)
+                .forEach(line -> LOGGER.warn("a guard rail may miss its clients: rule={} {}", rule.name, line)));
     }
 
     List<Guardrail> rules() {

@@ -53,7 +53,7 @@ class GuardrailCommandsTest extends GuardrailsFixture {
             no-delete --topic=a,b             | topic=a,b can fit no topic
             no-delete --except-topic=         | can fit no topic
             no-delete --except-topic=a*b      | at its start or its end
-            no-delete --except=User:a,User:b  | repeat the option
+            min-version=3.0 --software=a,b    | repeat the option
             joins=1/s --except-topic=a        | concerns no topic
             no-delete --clear=mode            | clear=mode must be one of
             --mode=refuse                     | a new one needs a check
@@ -62,6 +62,21 @@ class GuardrailCommandsTest extends GuardrailsFixture {
         assertThatThrownBy(() -> set("r " + words))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void typedListOfPrincipalsIsSplit() {
+        set("r no-delete --except=User:a,User:CN=b,O=c");
+
+        assertThat(guardrails.find("r").orElseThrow().json.texts("except")).containsExactly("User:a", "User:CN=b,O=c");
+    }
+
+    @Test
+    void storedListOfPrincipalsGetsAWarning() {
+        settings.set(OLD_KEY, "{\"check\":\"acks-all\",\"principal\":\"User:a,User:b\"}");
+
+        assertThat(commands.list(FakeCommandCall.of()).notes().toString()).contains("is read as one name");
+        assertThat(set("r --mode=refuse")).contains("is read as one name");
     }
 
     @Test
