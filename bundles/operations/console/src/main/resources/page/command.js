@@ -90,6 +90,6 @@ function report({running, error, result}, draw) {
   return result && [
     result.changes?.length > 0 && differences(result.changes),
     h('p.done', result.message),
-    result.warnings?.map(warning => h('p.problem.warn', warning)),
+    result.warnings?.map(warning => h('p.problem.warn', warning.warning ?? warning)),
   ];
 }

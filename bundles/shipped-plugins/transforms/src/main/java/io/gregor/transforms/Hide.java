@@ -65,6 +65,14 @@ record Hide(Reading reading, List<List<Comparison>> alternatives, @Nullable Tomb
         return Optional.of(List.copyOf(alternatives));
     }
 
+    /** Whether this condition is sure to be true wherever the other is. Of two in CEL, only equal ones are. */
+    boolean includes(Hide other) {
+        return other.alternatives.isEmpty()
+                ? reading.conditions().equals(other.reading.conditions())
+                : other.alternatives.stream()
+                        .allMatch(all -> alternatives.stream().anyMatch(all::containsAll));
+    }
+
     /** Whether all tombstones are alike to it. */
     boolean readsOnlyValues() {
         return reading.fields().stream().allMatch(path -> path.part() == Part.VALUE)

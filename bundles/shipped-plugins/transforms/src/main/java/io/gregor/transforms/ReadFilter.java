@@ -61,6 +61,6 @@ public final class ReadFilter implements RecordFilter, TopicSettings {
 
     @Override
     public void checkTopic(String topic, AbstractConfig proposed) {
-        transforms.check(Direction.READ, proposed);
+        transforms.check(Direction.READ, topic, proposed);
     }
 }

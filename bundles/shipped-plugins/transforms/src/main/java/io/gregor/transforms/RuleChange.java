@@ -1,8 +1,8 @@
 package io.gregor.transforms;
 
-import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.Reading;
 import io.gregor.api.shell.CommandCall;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.RuleJson;
 import io.gregor.rules.RuleReport;
 import io.gregor.rules.Words;
@@ -39,6 +39,7 @@ final class RuleChange {
         Transform rule = parse(next);
         requireWorkable(rule);
         stored.named(name).ifPresent(before -> compare(before, next));
+        ClientSelector.warnings(next.json()).forEach(report::warn);
         List<Transform> all = stored.with(next).all().stream().map(this::parse).toList();
         List<Transform> earlier = all.stream()
                 .takeWhile(one -> !one.name().equals(name))
@@ -97,15 +98,8 @@ final class RuleChange {
         if (!did.equals(next.json().describe(TopicRules.SHOWN))) {
             report.with("replaces", did);
         }
-        List<FieldPath> masked = parse(next).action().reading().mask().paths();
-        List<String> uncovered = before.json().texts("mask").stream()
-                .filter(text -> !next.json().texts("mask").contains(text) && !masked.contains(MaskAction.path(text)))
-                .filter(text -> MaskAction.guess(text).filter(masked::contains).isEmpty())
-                .toList();
-        if (!uncovered.isEmpty()) {
-            report.warn("the rule no longer masks " + String.join(", ", uncovered)
-                    + "; repeat --mask for each field, or give the new rule another name");
-        }
+        Uncovering.of(before, transforms.hashKey(), report)
+                .ifPresent(uncovering -> uncovering.byChange(parse(next), next.json(), trial));
     }
 
     /** A broker with the plugin of 0.2 refuses the version. It gets the rule in the first version, if that does the same. */

@@ -8,8 +8,10 @@ import io.gregor.api.shell.Panel;
 import io.gregor.api.shell.Rows;
 import io.gregor.api.shell.ShellCommand;
 import io.gregor.api.shell.ShellCommand.Access;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.RecentRecords;
 import io.gregor.rules.RuleJson;
+import io.gregor.rules.RuleReport;
 import io.gregor.rules.Tally;
 import io.gregor.rules.TopicArgument;
 import io.gregor.rules.Words;
@@ -109,11 +111,18 @@ public final class TransformCommands implements CommandProvider {
             example = "transform:unset orders cards",
             console = Access.LOGIN,
             arguments = {TOPIC, RULE, DRY_RUN})
-    public String unset(CommandCall call) {
+    @JsonNames("message warnings{warning} changes{key before after}")
+    public Map<String, Object> unset(CommandCall call) {
         String topic =
                 TopicArgument.of(call, AclOperation.ALTER_CONFIGS, metadata).name();
-        return TopicRules.change(
-                call, topic, rules -> rules.without(call.arguments().get(1)));
+        String name = call.arguments().get(1);
+        RuleReport report = new RuleReport();
+        return report.result(TopicRules.change(call, topic, rules -> {
+            rules.named(name)
+                    .flatMap(rule -> Uncovering.of(rule, transforms.hashKey(), report))
+                    .ifPresent(Uncovering::byRemoval);
+            return rules.without(name);
+        }));
     }
 
     @ShellCommand(
@@ -140,6 +149,9 @@ public final class TransformCommands implements CommandProvider {
                     hits.getOrDefault(subject, 0L),
                     json.describe(TopicRules.SHOWN),
                     json.fields().path(Transform.VERSION).asInt(1));
+            ClientSelector.warnings(json)
+                    .forEach(line -> rows.note(
+                            "topic=" + one.topic() + " rule=" + one.rule().name() + ": " + line));
         });
         return rows;
     }

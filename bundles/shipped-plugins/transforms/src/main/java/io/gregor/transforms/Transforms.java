@@ -8,9 +8,11 @@ import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FilteredRecords;
 import io.gregor.api.schemas.TypedBatch;
 import io.gregor.api.schemas.TypedRecords;
+import io.gregor.rules.ClientSelector;
 import io.gregor.rules.ClusterTally;
 import io.gregor.rules.Names;
 import io.gregor.rules.Occasionally;
+import io.gregor.rules.RuleJson;
 import io.gregor.rules.Tally;
 import io.gregor.rules.Words;
 import java.util.ArrayList;
@@ -108,7 +110,7 @@ public final class Transforms implements AutoCloseable {
     }
 
     /** Throws a ConfigException if a rule cannot run on this node. */
-    void check(Direction direction, AbstractConfig proposed) {
+    void check(Direction direction, String topic, AbstractConfig proposed) {
         for (Transform rule : direction.rules(proposed, hashKey())) {
             try {
                 typed.compile(rule.action().reading());
@@ -116,6 +118,17 @@ public final class Transforms implements AutoCloseable {
                 throw new ConfigException("key=" + direction.key() + ": " + wrong.getMessage());
             }
         }
+        warnOfLists(direction, topic, proposed);
+    }
+
+    /** Kafka's tools print no warning, so the log has it: when a rule is set, and when a client first meets it. */
+    private void warnOfLists(Direction direction, String topic, AbstractConfig settings) {
+        RuleJson.parse(settings.getString(direction.key())).fields().forEachEntry((name, rule) -> {
+            List<String> lines = ClientSelector.warnings(RuleJson.of(rule));
+            if (!lines.isEmpty() && warnings.isDue(subject(topic, name) + "/principals")) {
+                LOGGER.warn("a transform may miss its clients: topic={} rule={} {}", topic, name, lines.get(0));
+            }
+        });
     }
 
     /** Runs the rules that apply to the client, once their schemas are there. A rule that observes holds up nobody. */
@@ -226,6 +239,7 @@ public final class Transforms implements AutoCloseable {
         if (rules == null) {
             rules = direction.rules(records.settings(), known.hashKey());
             known.rules().put(records.settings(), rules);
+            warnOfLists(direction, records.partition().topic(), records.settings());
         }
         return rules.stream()
                 .filter(rule -> rule.clients().selects(records.context()))

@@ -70,6 +70,6 @@ public final class WriteFilter implements RecordFilter, TopicSettings {
 
     @Override
     public void checkTopic(String topic, AbstractConfig proposed) {
-        transforms.check(Direction.WRITE, proposed);
+        transforms.check(Direction.WRITE, topic, proposed);
     }
 }

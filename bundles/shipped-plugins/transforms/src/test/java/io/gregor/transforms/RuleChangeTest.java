@@ -114,7 +114,7 @@ class RuleChangeTest extends TransformsFixture {
         assertThat(warnings("own", "--hide=value.tenant!={user}")).contains("tombstones are hidden");
         assertThat(read("bob", (String) null)).isEmpty();
 
-        assertThat(warnings("own", "--tombstones=pass")).isEmpty();
+        assertThat(warnings("own", "--tombstones=pass")).doesNotContain("tombstones are hidden");
         assertThat(read("bob", null, "{\"tenant\":\"eve\"}")).containsExactly((String) null);
     }
 
@@ -160,7 +160,8 @@ class RuleChangeTest extends TransformsFixture {
         assertThat(metrics.metric("transform_records", "topic=t", "rule=r", "result=blocked"))
                 .isEqualTo(1);
 
-        set("r", "--mask=card", "--mask=pan", "--accept-schema=inline");
+        assertThat(warnings("r", "--mask=card", "--mask=pan", "--accept-schema=inline"))
+                .contains("where a schema has renamed a field");
 
         assertThat(readRows().values()).hasSize(2).noneMatch(value -> value.contains("4111"));
     }
