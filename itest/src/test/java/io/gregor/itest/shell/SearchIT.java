@@ -120,6 +120,8 @@ class SearchIT {
             producer.send(new ProducerRecord<>("framed", "\0\0\0\0\7" + Format.AVRO.encoder.apply("c-1")));
         }
         assertThat(operator.run("topic:read framed")).as("without a registry").doesNotContain("not decoded");
+        assertThat(operator.refusal("config:set contracts.registry.url=http://schema_registry:8081"))
+                .contains("cannot be reached");
         registry.start();
         try {
             operator.run("config:set contracts.registry.url=http://127.0.0.1:"

@@ -12,6 +12,7 @@ import io.gregor.api.schemas.Reading;
 import io.gregor.api.schemas.TypedBatch;
 import io.gregor.api.schemas.TypedRecords;
 import io.gregor.schemas.registry.Registry;
+import io.gregor.schemas.registry.RegistryAddresses;
 import io.gregor.schemas.registry.RegistryConfig;
 import io.gregor.shared.layout.LayoutKeys;
 import java.time.Duration;
@@ -92,7 +93,12 @@ public final class Schemas implements TypedRecords, AutoCloseable {
     private Runnable prepare(AbstractConfig values) {
         try {
             RegistryConfig config = RegistryConfig.of(values);
-            return () -> registry.use(config);
+            return () -> {
+                registry.use(config);
+                config.urls().stream()
+                        .flatMap(url -> RegistryAddresses.problem(url).stream())
+                        .forEach(problem -> LOGGER.error("correct {}url: {}", RegistryConfig.PREFIX, problem));
+            };
         } catch (ConfigException wrong) {
             if (hasStarted) {
                 throw wrong;

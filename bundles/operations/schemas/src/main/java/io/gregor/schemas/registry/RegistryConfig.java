@@ -2,7 +2,6 @@ package io.gregor.schemas.registry;
 
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -53,15 +52,8 @@ public record RegistryConfig(List<String> urls, Password authorization, @Nullabl
 
     /** Reads the stores. Throws a ConfigException. */
     public static RegistryConfig of(AbstractConfig values) {
-        List<String> urls = Stream.of(values.getString(URL).split(",", -1))
-                .map(url -> url.strip().replaceFirst("/$", ""))
-                .filter(url -> !url.isEmpty())
-                .toList();
-        if (!urls.stream().allMatch(url -> url.matches("https?://[\\w.:\\[\\]-]++(/[\\w./~%:-]*+)?"))) {
-            throw new ConfigException(
-                    URL + " must be addresses such as https://registry:8081, separated by commas; a login"
-                            + " goes into " + PREFIX + "user and password");
-        }
+        List<String> urls = RegistryAddresses.split(values.getString(URL));
+        urls.forEach(RegistryAddresses::checkForm);
         String user = values.getString(PREFIX + "user");
         Password password = values.getPassword(PREFIX + "password");
         String authorization = password == null

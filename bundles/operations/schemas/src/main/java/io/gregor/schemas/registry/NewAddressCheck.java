@@ -1,0 +1,44 @@
+package io.gregor.schemas.registry;
+
+import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.node.NodeConfig;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.config.ConfigException;
+import org.osgi.service.component.annotations.Component;
+
+/**
+ * Refuses a change that adds an address which cannot be reached for its spelling. A stored address passes, because a node
+ * that refused it would have no registry, and masks would skip the records that have an id. The owner of the settings
+ * cannot make this check, since it is not told whether a value is stored already. Immutable.
+ */
+@Component
+public final class NewAddressCheck implements NodeReconfigurable {
+    @Override
+    public boolean owns(String key) {
+        return key.equals(RegistryConfig.URL);
+    }
+
+    @Override
+    public PreparedChange prepare(ConfigChange change) {
+        if (!change.isReplay()) {
+            List<String> known = urls(change.before());
+            urls(change.after()).stream().filter(url -> !known.contains(url)).forEach(NewAddressCheck::check);
+        }
+        return PreparedChange.of(() -> {});
+    }
+
+    private static List<String> urls(NodeConfig config) {
+        return RegistryAddresses.split(
+                Objects.toString(config.values().originals().get(RegistryConfig.URL), ""));
+    }
+
+    private static void check(String url) {
+        RegistryAddresses.checkForm(url);
+        RegistryAddresses.problem(url).ifPresent(problem -> {
+            throw new ConfigException("key=" + RegistryConfig.URL + ": " + problem);
+        });
+    }
+}
