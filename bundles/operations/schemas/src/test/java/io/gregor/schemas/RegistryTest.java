@@ -42,16 +42,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Records with ids, and responses that the registry of {@code SchemaRegistryIT} does not give. */
 class RegistryTest {
     private static final String MISSING = "{\"error_code\":40403}";
+    private static final String LOADING = "{\"status\":{\"schema_registry_ready\":false}}";
+    private static final String READY = LOADING.replace("false", "true");
 
     private final Map<String, String> responses = new ConcurrentHashMap<>();
     private final FakeNodeSettings node = new FakeNodeSettings(Map.of());
     private final Schemas schemas = new Schemas(node, new FakeCluster().withTopic("t"));
+    private volatile Runnable beforeHealth = () -> {};
     private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
+            if (exchange.getRequestURI().getPath().equals("/_health")) {
+                beforeHealth.run();
+            }
             String body = responses.getOrDefault(exchange.getRequestURI().getPath(), "{\"error_code\":404}");
             boolean isHidden = body.contains("\"deleted\"")
                     && !String.valueOf(exchange.getRequestURI().getQuery()).contains("deleted=true");
@@ -171,6 +177,67 @@ class RegistryTest {
     void nextAddressServesIfOneFails() {
         register("s", 1, avro(1, "a"));
         node.set("contracts.registry.url", address() + "/broken, " + address());
+
+        assertThat(check("%00%00%00%00%01%02x", "s")).startsWith("passes");
+    }
+
+    @Test
+    void recordsWaitWhileTheRegistryIsLoading() {
+        responses.putAll(Map.of("/_health", LOADING, "/schemas/ids/1", MISSING));
+
+        assertThat(check("%00%00%00%00%01%02x", "s")).startsWith("UNAVAILABLE").contains("is not ready");
+        assertThat(mask("%00%00%00%00%01%02x")).startsWith("UNAVAILABLE");
+    }
+
+    @Test
+    void versionsThatALoadingRegistryListsMayBeIncomplete() {
+        register("s", 1, avro(1, "card"));
+        register("s", 2, avro(2, "pan"));
+        responses.putAll(Map.of("/_health", LOADING, "/schemas/ids/2/versions", "[]"));
+
+        assertThat(check("%00%00%00%00%01%02x", "s")).startsWith("passes");
+        assertThat(check("%00%00%00%00%02%02x", "s")).startsWith("UNAVAILABLE");
+        assertThat(mask("%00%00%00%00%02%02x")).startsWith("UNAVAILABLE");
+    }
+
+    @Test
+    void missFromJustBeforeTheRegistryWasReadyIsAskedAgain() {
+        register("s", 2, avro(2, "pan"));
+        responses.putAll(Map.of("/_health", READY, "/subjects/s/versions/1", MISSING));
+        responses.put("/schemas/ids/2/versions", MISSING);
+        beforeHealth = () -> {
+            register("s", 1, avro(1, "card"));
+            register("s", 2, avro(2, "pan"));
+        };
+
+        assertThat(mask("%00%00%00%00%02%02x")).startsWith("LOST_FIELD");
+    }
+
+    @Test
+    void nextAddressServesIfOneIsLoading() {
+        register("s", 1, avro(1, "a"));
+        responses.putAll(Map.of("/first/_health", LOADING, "/first/schemas/ids/1", MISSING));
+        node.set("contracts.registry.url", address() + "/first," + address());
+
+        assertThat(check("%00%00%00%00%01%02x", "s")).startsWith("passes");
+    }
+
+    @Test
+    void forgedIdIsBadOnceTheRegistryIsReady() {
+        responses.putAll(Map.of("/_health", READY, "/schemas/ids/1", MISSING));
+
+        assertThat(check("%00%00%00%00%01%02x", "s")).contains("schema 1 must be a version of s");
+    }
+
+    @Test
+    void storedAddressWithAWrongSpellingIsNamedAndTheOthersServe() {
+        register("s", 1, avro(1, "a"));
+        node.set("contracts.registry.url", "http://schema_registry:8081");
+        assertThat(check("%00%00%00%00%01%02x", "s"))
+                .startsWith("UNAVAILABLE")
+                .contains("address=schema_registry:8081 cannot be reached");
+
+        node.set("contracts.registry.url", "http://schema_registry:8082," + address());
 
         assertThat(check("%00%00%00%00%01%02x", "s")).startsWith("passes");
     }

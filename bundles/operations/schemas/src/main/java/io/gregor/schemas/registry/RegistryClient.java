@@ -75,9 +75,11 @@ public final class RegistryClient {
                     schema.<ObjectNode>deepCopy().retain("schema", "schemaType", "references", "metadata", "ruleSet");
             return http.call(path(subject) + DELETED, content).thenApply(version -> !version.isMissingNode());
         }
-        return versions(id.path(), subject).thenCompose(versions -> {
+        Predicate<JsonNode> hasSubject =
+                versions -> versions.findValuesAsText("subject").contains(subject);
+        return http.list(versionsPath(id.path(), subject), hasSubject).thenCompose(versions -> {
             List<String> subjects = versions.findValuesAsText("subject");
-            return subjects.contains(subject)
+            return hasSubject.test(versions)
                     ? done(true)
                     : get(path(subject) + "/versions/latest" + DELETED)
                             .thenApply(latest ->
@@ -85,9 +87,9 @@ public final class RegistryClient {
         });
     }
 
-    /** The subjects of a schema, each with its version. */
-    private CompletableFuture<JsonNode> versions(String idPath, String subject) {
-        return get(idPath + "/versions" + DELETED + (subject.isEmpty() ? "" : "&subject=" + encoded(subject)));
+    /** Where the registry lists the subjects of a schema, each with its version. */
+    private static String versionsPath(String idPath, String subject) {
+        return idPath + "/versions" + DELETED + (subject.isEmpty() ? "" : "&subject=" + encoded(subject));
     }
 
     /**
@@ -102,7 +104,9 @@ public final class RegistryClient {
                 : get(id.path() + "/ids")
                         .thenApply(
                                 ids -> "/schemas/ids/" + ids.path(0).path("id").asInt());
-        return idPath.thenCompose(path -> versions(path, hint)).thenCompose(versions -> {
+        CompletableFuture<JsonNode> all =
+                idPath.thenCompose(path -> http.list(versionsPath(path, hint), some -> false));
+        return all.thenCompose(versions -> {
             CompletableFuture<Boolean> any = done(false);
             for (JsonNode own : versions) {
                 String subject = own.path("subject").asText();

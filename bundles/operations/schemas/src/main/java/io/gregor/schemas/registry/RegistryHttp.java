@@ -11,12 +11,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to a registry, at the next of its addresses if one fails. No thread waits for a response. Shared: any thread. */
@@ -33,8 +36,17 @@ final class RegistryHttp {
     /** Its thread ends when it is collected. */
     private final Supplier<HttpClient> http;
 
+    /** In the order of the addresses. */
+    private final List<RegistryHealth> healths;
+
     /** The place of the address that has responded last. */
     private volatile int current;
+
+    /** @param needsReady whether a result denies something, and so does not count while the registry is loading */
+    private record Query(String path, @Nullable JsonNode posted, Predicate<JsonNode> needsReady) {}
+
+    /** @param body a missing node if it is not JSON */
+    private record Response(int status, JsonNode body) {}
 
     /** The registry has no such route. So says a proxy too, and a wrong address. */
     static final class NoRouteException extends UncheckedIOException {
@@ -53,6 +65,12 @@ final class RegistryHttp {
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(executor);
             return (config.tls() == null ? builder : builder.sslContext(config.tls())).build();
         });
+        this.healths = config.urls().stream()
+                .map(url -> new RegistryHealth(
+                        () -> send(url, RegistryHealth.PATH, null)
+                                .thenApply(response -> RegistryHealth.State.of(response.status(), response.body())),
+                        Time.SYSTEM::hiResClockMs))
+                .toList();
     }
 
     /**
@@ -60,25 +78,54 @@ final class RegistryHttp {
      * may pass, and with an IllegalArgumentException if it will not.
      */
     CompletableFuture<JsonNode> call(String path, @Nullable JsonNode posted) {
+        return call(new Query(path, posted, JsonNode::isMissingNode));
+    }
+
+    /** Like {@link #call}, for a list to which a loading registry may still add, unless it has all that the caller needs. */
+    CompletableFuture<JsonNode> list(String path, Predicate<JsonNode> isEnough) {
+        return call(new Query(path, null, isEnough.negate()));
+    }
+
+    private CompletableFuture<JsonNode> call(Query query) {
         if (config.urls().isEmpty()) {
             return CompletableFuture.failedFuture(new NoRouteException(RegistryConfig.NONE));
         }
-        return call(path, posted, current, config.urls().size());
+        return call(query, current, config.urls().size());
     }
 
-    private CompletableFuture<JsonNode> call(String path, @Nullable JsonNode posted, int address, int left) {
-        return send(config.urls().get(address), path, posted)
+    private CompletableFuture<JsonNode> call(Query query, int address, int left) {
+        return askIfReady(query, address)
                 .thenApply(result -> {
                     current = address;
                     return result;
                 })
-                .exceptionallyCompose(fault -> left > 1
-                                && Errors.maybeUnwrapException(fault) instanceof UncheckedIOException
-                        ? call(path, posted, (address + 1) % config.urls().size(), left - 1)
-                        : CompletableFuture.failedFuture(fault));
+                .exceptionallyCompose(
+                        fault -> left > 1 && Errors.maybeUnwrapException(fault) instanceof UncheckedIOException
+                                ? call(query, (address + 1) % config.urls().size(), left - 1)
+                                : CompletableFuture.failedFuture(fault));
     }
 
-    private CompletableFuture<JsonNode> send(String url, String path, @Nullable JsonNode posted) {
+    /** A registry that turns out to be ready is asked again, because it may have been loading at the first request. */
+    private CompletableFuture<JsonNode> askIfReady(Query query, int address) {
+        RegistryHealth health = healths.get(address);
+        boolean wasReady = health.isKnownReady();
+        return ask(query, address)
+                .thenCompose(result -> wasReady || !query.needsReady().test(result)
+                        ? CompletableFuture.completedFuture(result)
+                        : health.state().thenCompose(state -> switch (state) {
+                            case READY -> ask(query, address);
+                            case NOT_READY ->
+                                throw failure(query.path(), "it is not ready, and may still be loading its schemas");
+                            case UNKNOWN -> CompletableFuture.completedFuture(result);
+                        }));
+    }
+
+    private CompletableFuture<JsonNode> ask(Query query, int address) {
+        return send(config.urls().get(address), query.path(), query.posted())
+                .thenApply(response -> result(query.path(), response));
+    }
+
+    private CompletableFuture<Response> send(String url, String path, @Nullable JsonNode posted) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         return CompletableFuture.supplyAsync(http, executor)
                 .thenCompose(client -> {
@@ -95,9 +142,15 @@ final class RegistryHttp {
                         (response, fault) -> {
                             if (fault != null) {
                                 throw failure(
-                                        path, Errors.maybeUnwrapException(fault).toString());
+                                        path,
+                                        RegistryAddresses.problem(url)
+                                                .orElse(Errors.maybeUnwrapException(fault)
+                                                        .toString()));
                             }
-                            return result(path, response.statusCode(), body.toByteArray());
+                            if (body.size() >= MAX_RESPONSE_BYTES) {
+                                throw new IllegalArgumentException("it has more than " + MAX_RESPONSE_BYTES + " bytes");
+                            }
+                            return new Response(response.statusCode(), parse(body.toByteArray()));
                         },
                         executor);
     }
@@ -115,11 +168,9 @@ final class RegistryHttp {
     }
 
     /** The 404 of a proxy or of a wrong address must not make good records bad. */
-    private static JsonNode result(String path, int status, byte[] body) {
-        if (body.length >= MAX_RESPONSE_BYTES) {
-            throw new IllegalArgumentException("it has more than " + MAX_RESPONSE_BYTES + " bytes");
-        }
-        JsonNode result = parse(body);
+    private static JsonNode result(String path, Response response) {
+        int status = response.status();
+        JsonNode result = response.body();
         if (status == HttpURLConnection.HTTP_OK && !result.isMissingNode()) {
             return result;
         }
