@@ -1,6 +1,7 @@
 package io.gregor.share.internal;
 
 import io.gregor.internal.resident.share.ShareState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.apache.kafka.server.share.fetch.RecordState;
@@ -90,6 +91,26 @@ final class InFlightWindow {
             }
         }
         return end - start + 1 - staying;
+    }
+
+    /** How many offsets there are from the start offset to the end offset. */
+    long size() {
+        return end - startOffset() + 1;
+    }
+
+    /** One ARCHIVED state batch with this delivery count for each run of offsets that have no range. */
+    List<PersisterStateBatch> completeBatches(short deliveryCount) {
+        List<PersisterStateBatch> batches = new ArrayList<>();
+        long position = startOffset();
+        while (position <= end) {
+            InFlightRange next = ranges.from(position);
+            long last = next == null ? end : next.first() - 1;
+            if (position <= last) {
+                batches.add(new PersisterStateBatch(position, last, RecordState.ARCHIVED.id(), deliveryCount));
+            }
+            position = next == null ? end + 1 : next.last() + 1;
+        }
+        return batches;
     }
 
     /**

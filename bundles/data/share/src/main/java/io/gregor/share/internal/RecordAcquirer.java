@@ -10,6 +10,12 @@ import org.apache.kafka.server.share.fetch.RecordState;
 final class RecordAcquirer {
     private static final long NONE_ISOLATED = -1;
 
+    /**
+     * Not even a whole batch takes the records in flight beyond this. The stored state has 20 bytes for each of them and
+     * for each gap between them, and must fit into one record of 1 MiB.
+     */
+    private static final long MAX_RECORDS_IN_FLIGHT = 20_000;
+
     private final InFlightWindow window;
     private final InFlightRanges ranges;
     private final AcquireRequest request;
@@ -117,7 +123,8 @@ final class RecordAcquirer {
         if (room <= 0 || free <= 0) {
             return false;
         }
-        long size = Math.min(last - first + 1, request.isStrict() ? Math.min(room, free) : Long.MAX_VALUE);
+        long most = request.isStrict() ? Math.min(room, free) : MAX_RECORDS_IN_FLIGHT - ranges.records();
+        long size = Math.min(last - first + 1, most);
         InFlightRange fresh = new InFlightRange(first, first + size - 1, RecordState.AVAILABLE, 0);
         ranges.add(fresh);
         window.extend(fresh.last());
