@@ -267,6 +267,16 @@ class RemoteReadsTest {
     }
 
     @Test
+    void aReadThatRunsOutOfMemoryFails() throws Exception {
+        start(Map.of("remote.fetch.max.wait.ms", "30"));
+        broker.remote().segments.beforeRead = partition -> {
+            throw new OutOfMemoryError("no room for the records");
+        };
+
+        await().untilAsserted(() -> assertThat(only(fetch(from(ONE, 0))).error).isEqualTo(Errors.UNKNOWN_SERVER_ERROR));
+    }
+
+    @Test
     void nothingIsReadWhileTheQuotaIsUsedUp() throws Exception {
         start(Map.of("remote.log.manager.fetch.max.bytes.per.second", "1"));
         assertThat(values(only(fetch(from(ONE, 0))))).containsExactly("a");

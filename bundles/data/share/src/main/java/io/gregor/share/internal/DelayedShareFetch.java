@@ -5,8 +5,9 @@ import io.gregor.internal.share.SharePartitions.ShareFetchParams;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
@@ -18,16 +19,20 @@ import org.jspecify.annotations.Nullable;
  * and a free fetch lock. The fetch completes when a round acquires records, or with one last round at the timeout. If
  * that round reads remote storage, the response waits for it. Shared: rounds start under the operation's lock, one at a
  * time.
+ *
+ * <p>The purgatory keeps a completed fetch until its next purge, so the fetch drops its records and its request when it
+ * responds. Records from remote storage are slices of a buffer as large as the request's limit.
  */
 final class DelayedShareFetch extends DelayedOperation {
     private final ShareFetchPurgatory purgatory;
     private final ShareContext context;
     private final ShareFetchParams wanted;
     private final List<SharePartition> partitions;
-    private final Consumer<Map<TopicIdPartition, PartitionData>> done;
     private final long begunMs;
-    private final AtomicBoolean hasResponded = new AtomicBoolean();
     private final Object roundLock = new Object();
+
+    /** Receives the response; null once a thread has begun to respond. */
+    private final AtomicReference<@Nullable Consumer<Map<TopicIdPartition, PartitionData>>> done;
 
     /** The round in progress; null between rounds. */
     @GuardedBy("roundLock")
@@ -51,7 +56,7 @@ final class DelayedShareFetch extends DelayedOperation {
         this.context = context;
         this.wanted = wanted;
         this.partitions = partitions;
-        this.done = done;
+        this.done = new AtomicReference<>(done);
         this.begunMs = context.time().milliseconds();
     }
 
@@ -153,13 +158,11 @@ final class DelayedShareFetch extends DelayedOperation {
 
     @Override
     public void onComplete() {
-        if (!taken.isEmpty()) {
-            respond(taken);
-            return;
-        }
-        FetchRound last = currentRound();
+        Map<TopicIdPartition, PartitionData> records = taken;
+        taken = Map.of();
+        FetchRound last = records.isEmpty() ? currentRound() : null;
         if (last == null) {
-            respond(taken);
+            respond(() -> records);
             return;
         }
         synchronized (roundLock) {
@@ -171,24 +174,22 @@ final class DelayedShareFetch extends DelayedOperation {
     }
 
     private void respondAfterLastRound(FetchRound last) {
-        if (hasResponded.compareAndSet(false, true)) {
-            send(acquire(last, 0));
-        }
+        clearRound();
+        respond(() -> acquire(last, 0));
     }
 
-    private void respond(Map<TopicIdPartition, PartitionData> records) {
-        if (hasResponded.compareAndSet(false, true)) {
-            send(records);
+    /** Only the first call takes the records and responds. */
+    private void respond(Supplier<Map<TopicIdPartition, PartitionData>> records) {
+        Consumer<Map<TopicIdPartition, PartitionData>> receiver = done.getAndSet(null);
+        if (receiver == null) {
+            return;
         }
-    }
-
-    private void send(Map<TopicIdPartition, PartitionData> records) {
-        Map<TopicIdPartition, PartitionData> all = new LinkedHashMap<>(records);
+        Map<TopicIdPartition, PartitionData> all = new LinkedHashMap<>(records.get());
         for (SharePartition partition : partitions) {
             TopicIdPartition key = partition.key().topicIdPartition();
             all.putIfAbsent(key, FetchRound.failed(key, partition.failure()));
         }
-        done.accept(all);
+        receiver.accept(all);
     }
 
     @Override

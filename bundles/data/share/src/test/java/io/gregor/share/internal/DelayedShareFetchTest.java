@@ -1,23 +1,32 @@
 package io.gregor.share.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.share.SharePartitions.ShareFetchParams;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.clients.consumer.internals.ShareAcquireMode;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.server.share.SharePartitionKey;
 import org.apache.kafka.server.share.session.ShareSessionKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DelayedShareFetchTest {
     private static final ShareSessionKey MEMBER = new ShareSessionKey("g", "member");
@@ -218,6 +227,34 @@ class DelayedShareFetchTest {
         fixture.close(b);
 
         assertThat(fetch(MEMBER, 1, ALL).get()).isEqualTo("a:0-2x1 b:KAFKA_STORAGE_ERROR");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsNoRecordsAfterItsResponse(boolean isOverdue) throws IOException {
+        a.append(1);
+        Records read = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]));
+        WeakReference<Records> buffer = new WeakReference<>(read);
+        fixture.damage(a, read);
+        fixture.delayReads(true);
+        ShareFetchParams wanted =
+                new ShareFetchParams(MEMBER, 1, LONG_MS, 1, ALL, 100, 100, ShareAcquireMode.BATCH_OPTIMIZED);
+        Runnable endOfWait =
+                Objects.requireNonNull(fixture.fetches().fetch(fixture.context(), wanted, partitions, sent -> {}));
+        fixture.damage(a, null);
+        read = null;
+
+        if (isOverdue) {
+            endOfWait.run();
+        }
+        fixture.completeReads();
+
+        assertThat(partitions.get(0).next()).isOne();
+        await().until(() -> {
+            System.gc();
+            return buffer.refersTo(null);
+        });
+        Reference.reachabilityFence(endOfWait);
     }
 
     private TestResponse fetch(ShareSessionKey member, int minBytes, int maxBytes) {

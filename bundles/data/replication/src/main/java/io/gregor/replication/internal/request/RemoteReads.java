@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -163,7 +164,7 @@ public final class RemoteReads {
                 params,
                 locals,
                 partitions::require,
-                responses -> done.accept(inOrder(requested, responses)));
+                responses -> done.accept(inOrder(requested, withCrashes(responses, tasks))));
         purgatory.tryCompleteElseWatch(operation, keys);
         return operation::forceComplete;
     }
@@ -181,6 +182,28 @@ public final class RemoteReads {
             read.complete(new RemoteLogReadResult(Optional.empty(), Optional.of(full)));
             return null;
         }
+    }
+
+    /**
+     * Fails the reads that have ended with an {@link Error}, such as a full heap. Kafka's reader reports only
+     * exceptions, so the client would get no records and no error.
+     */
+    private static Map<TopicIdPartition, FetchPartitionData> withCrashes(
+            Map<TopicIdPartition, FetchPartitionData> responses, Map<TopicIdPartition, Future<Void>> tasks) {
+        Map<TopicIdPartition, FetchPartitionData> all = new HashMap<>(responses);
+        tasks.forEach((partition, task) -> {
+            try {
+                if (task != null && task.isDone() && !task.isCancelled()) {
+                    task.get();
+                }
+            } catch (ExecutionException crashed) {
+                LOGGER.error("remote storage cannot be read: partition={}", partition, crashed.getCause());
+                all.put(partition, new LogReadResult(Errors.UNKNOWN_SERVER_ERROR).toFetchPartitionData(false));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        return all;
     }
 
     private static List<FetchPartitionData> inOrder(
