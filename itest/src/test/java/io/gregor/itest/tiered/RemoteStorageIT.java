@@ -207,9 +207,9 @@ class RemoteStorageIT {
     }
 
     @Test
-    void shareGroupsReadWhatIsRemote() throws Exception {
+    void shareGroupsFindAndReadWhatIsRemote() throws Exception {
         clients.create("shared", TIERED);
-        clients.alter(ConfigResource.Type.GROUP, "shared", "share.auto.offset.reset=earliest");
+        clients.alter(ConfigResource.Type.GROUP, "shared", "share.auto.offset.reset=by_duration:P1D");
         clients.produce("shared");
         clients.awaitLocalStart("shared", 1_500);
 

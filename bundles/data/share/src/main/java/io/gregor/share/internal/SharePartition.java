@@ -103,7 +103,7 @@ final class SharePartition implements PartitionListener {
             close(Errors.NOT_LEADER_OR_FOLLOWER);
             return;
         }
-        persisted.read().thenAccept(this::loaded).exceptionally(fault -> {
+        persisted.read().thenCompose(this::resolveStartOffset).exceptionally(fault -> {
             Errors error = Errors.forException(fault);
             LOGGER.debug("share partition not loaded: {} errorCode={}", key, error, fault);
             hasFailedToLoad = true;
@@ -112,13 +112,16 @@ final class SharePartition implements PartitionListener {
         });
     }
 
-    private void loaded(PartitionAllData data) {
-        long start = data.startOffset();
-        boolean isNew = start == PartitionFactory.UNINITIALIZED_START_OFFSET;
-        if (isNew) {
-            start = new StartOffsetResolver(context.replicas(), partition, persisted.leaderEpoch())
-                    .of(context.settings().autoOffsetReset(key.groupId()));
-        }
+    private CompletableFuture<Void> resolveStartOffset(PartitionAllData data) {
+        boolean isNew = data.startOffset() == PartitionFactory.UNINITIALIZED_START_OFFSET;
+        CompletableFuture<Long> start = isNew
+                ? new StartOffsetResolver(context.replicas(), partition, persisted.leaderEpoch())
+                        .of(context.settings().autoOffsetReset(key.groupId()))
+                : CompletableFuture.completedFuture(data.startOffset());
+        return start.thenAccept(offset -> loaded(data, offset, isNew));
+    }
+
+    private void loaded(PartitionAllData data, long start, boolean isNew) {
         RecordsInFlight read = new RecordsInFlight(start, data.stateBatches());
         if (isNew) {
             read.window().onStartOffsetResolved();

@@ -16,9 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
@@ -60,6 +64,8 @@ final class ShareFixture {
     private final List<String> writes = new ArrayList<>();
     private int leaderEpoch = 1;
     private int stateEpoch = 1;
+    private long startOffset;
+    private final CompletableFuture<ListOffsetsPartitionResponse> searched = new CompletableFuture<>();
     private boolean losesWrites;
     private boolean isLate;
     private Errors stateError = Errors.NONE;
@@ -127,6 +133,17 @@ final class ShareFixture {
         stateEpoch = epoch;
     }
 
+    /** Makes the group new to the share coordinator, so that {@code share.auto.offset.reset} applies. */
+    void forgetStartOffset() {
+        startOffset = PartitionFactory.UNINITIALIZED_START_OFFSET;
+    }
+
+    /** Completes the searches by time. */
+    void completeSearches(Errors error, long offset) {
+        searched.complete(
+                new ListOffsetsPartitionResponse().setErrorCode(error.code()).setOffset(offset));
+    }
+
     /** Makes the share coordinator neither store nor answer writes. */
     void loseWrites(boolean isLosing) {
         losesWrites = isLosing;
@@ -184,8 +201,26 @@ final class ShareFixture {
                         .map(TestLog::log)
                         .findFirst();
             case "fetch" -> read(arguments);
+            case "findOffsets" -> search(arguments);
+            case "offsetForTimestamp" -> latest((TopicPartition) arguments[0], (long) arguments[1]);
             default -> throw Fake.unexpected(method.getName());
         });
+    }
+
+    private Object search(Object[] arguments) {
+        @SuppressWarnings("unchecked")
+        Consumer<List<ListOffsetsTopicResponse>> done = (Consumer<List<ListOffsetsTopicResponse>>) arguments[5];
+        return searched.thenAccept(
+                found -> done.accept(List.of(new ListOffsetsTopicResponse().setPartitions(List.of(found)))));
+    }
+
+    /** As with a tiered topic, a search by time has no immediate result. */
+    private Replicas.FoundOffset latest(TopicPartition partition, long timestamp) {
+        if (timestamp != ListOffsetsRequest.LATEST_TIMESTAMP) {
+            throw Errors.OFFSET_NOT_AVAILABLE.exception();
+        }
+        return new Replicas.FoundOffset(
+                context.replicas().log(partition).orElseThrow().highWatermark(), -1, leaderEpoch);
     }
 
     private Persister persister() {
@@ -200,7 +235,7 @@ final class ShareFixture {
                         .setTopicsData(List.of(new TopicData<>(
                                 topic,
                                 List.of(PartitionFactory.newPartitionAllData(
-                                        0, stateEpoch, 0, stateError.code(), null, List.of())))))
+                                        0, stateEpoch, startOffset, stateError.code(), null, List.of())))))
                         .build());
             }
             case "writeState" -> {
