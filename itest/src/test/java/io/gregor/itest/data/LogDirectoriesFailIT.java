@@ -52,6 +52,9 @@ class LogDirectoriesFailIT {
                 await().atMost(DataClients.LIMIT).until(() -> leaderless(admin, inSecond));
                 NextRelease.handOverLogs(node);
                 assertThat(isFailed(admin, second)).isTrue();
+                assertThat(node.shell("node:status --wait").output())
+                        .containsOnlyOnce("log directory has failed")
+                        .contains("directory=" + second);
                 assertServed(clients, inFirst, 2);
                 admin.createTopics(List.of(new NewTopic("later", 1, (short) 1)))
                         .all()

@@ -9,6 +9,7 @@ import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
 import io.gregor.internal.plugin.GuardrailWait;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.storage.LogDirectories;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.IgnoredGuards;
@@ -18,6 +19,7 @@ import io.gregor.shell.internal.CommandSet;
 import io.gregor.shell.internal.ParsedArguments;
 import io.gregor.shell.internal.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.replica.FailedDirectories;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,9 @@ public final class StatusCommands implements CommandSet {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable GuardrailWait guardrails;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LogDirectories directories;
 
     /** Called by Declarative Services. */
     @Activate
@@ -108,6 +113,7 @@ public final class StatusCommands implements CommandSet {
     /** What is wrong with a node that is ready. */
     private List<String> warnings() {
         List<String> lines = new ArrayList<>();
+        Optional.ofNullable(directories).map(FailedDirectories::warnings).ifPresent(lines::addAll);
         Optional.ofNullable(member).flatMap(QuorumMember::missingVote).ifPresent(lines::add);
         Optional.ofNullable(metadata)
                 .flatMap(served -> IgnoredGuards.of(served.image()).alert())
