@@ -1,5 +1,6 @@
 package io.gregor.replication.internal;
 
+import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.replication.LostRecords;
 import io.gregor.internal.storage.IncompleteReplicas;
 import io.gregor.internal.storage.IncompleteReplicas.Replica;
@@ -7,6 +8,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.image.MetadataImage;
@@ -33,7 +36,19 @@ record LossDecisions(
     @Override
     public void accept(Collection<TopicIdPartition> replicas, String user) {
         Set<TopicIdPartition> named = Set.copyOf(replicas);
-        changes.acceptLoss(
-                () -> waiting().stream().filter(one -> named.contains(one.id())).toList(), user, applied);
+        Supplier<List<Replica>> chosen =
+                () -> waiting().stream().filter(one -> named.contains(one.id())).toList();
+        runUninterrupted(() -> changes.acceptLoss(chosen, user, applied));
+    }
+
+    /** Waits for the work on another thread. The shell may interrupt the caller, which would close a log's file. */
+    private static void runUninterrupted(Runnable work) {
+        try {
+            CompletableFuture.runAsync(work, task -> EngineThread.daemon("replica-loss-acceptance", task)
+                            .start())
+                    .join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException fault ? fault : failed;
+        }
     }
 }

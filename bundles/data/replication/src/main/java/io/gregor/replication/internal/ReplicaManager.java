@@ -24,6 +24,7 @@ import io.gregor.replication.internal.fetcher.ReplicaFetcherManager;
 import io.gregor.replication.internal.logdir.DirectoryAssignments;
 import io.gregor.replication.internal.logdir.DirectoryMoves;
 import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.ClosedSegments;
 import io.gregor.replication.internal.partition.IsrUpdater;
 import io.gregor.replication.internal.partition.NewLeaders;
 import io.gregor.replication.internal.partition.Partition;
@@ -71,6 +72,7 @@ import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.storage.log.FetchParams;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
+import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
@@ -228,6 +230,7 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
         everyHalfLagTime("isr-expiration", this::checkFollowers);
         // a task of its own, since it waits while a metadata change creates logs
         everyHalfLagTime("log-admission", this::admitWaiting);
+        everyHalfLagTime("closed-segments", this::checkSegments);
         highWatermarks.start(checkpointIntervalMs);
     }
 
@@ -238,6 +241,11 @@ public final class ReplicaManager implements Replicas, AutoCloseable {
     void checkFollowers() {
         followerChecks.shrinkIsrs();
         sessionFetches.dropUnused();
+    }
+
+    void checkSegments() {
+        LogManager logs = broker.logs().manager();
+        partitions.all().forEach(partition -> ClosedSegments.report(logs, partition.topicPartition()));
     }
 
     void admitWaiting() {

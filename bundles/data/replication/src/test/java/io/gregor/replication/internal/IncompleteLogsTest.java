@@ -129,6 +129,19 @@ class IncompleteLogsTest {
         assertThat(stored()).isEmpty();
     }
 
+    /** The shell interrupts a command that takes too long. */
+    @Test
+    void anInterruptOfTheCommandReachesNoFile() {
+        electNobody();
+        Thread.currentThread().interrupt();
+
+        broker.replicas.lostRecords().accept(List.of(ORDERS), "operator");
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(broker.replicas.lostRecords().waiting()).isEmpty();
+        assertThat(broker.hasFailed(directory)).isFalse();
+    }
+
     @Test
     void noLossIsAcceptedOnceAnotherReplicaLeads() {
         electTheOther();

@@ -1,5 +1,6 @@
 package io.gregor.storage.internal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.engine.log.RecordingFailureChannel;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.storage.StorageFaultException;
@@ -28,6 +29,14 @@ final class DirectoryFailures implements AutoCloseable {
     private final List<Consumer<String>> takeOffline = new CopyOnWriteArrayList<>();
     private final List<Consumer<Uuid>> listeners = new CopyOnWriteArrayList<>();
     private final Thread thread = EngineThread.daemon("LogDirFailureHandler", this::handleAll);
+    private final Object lock = new Object();
+
+    /** Whether the thread waits for a failure. Only then may it be interrupted. */
+    @GuardedBy("lock")
+    private boolean isWaiting;
+
+    @GuardedBy("lock")
+    private boolean isClosed;
 
     DirectoryFailures(RecordingFailureChannel channel, LogManager manager, Consumer<String> onAllFailed) {
         this.channel = channel;
@@ -53,12 +62,28 @@ final class DirectoryFailures implements AutoCloseable {
 
     private void handleAll() {
         try {
-            while (!Thread.currentThread().isInterrupted()) {
+            while (beginWait()) {
                 String directory = channel.takeNextOfflineLogDir();
+                endWait();
                 handle(directory, explain(directory));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean beginWait() {
+        synchronized (lock) {
+            isWaiting = !isClosed;
+            return isWaiting;
+        }
+    }
+
+    /** Clears a late interrupt. Taking partitions offline completes fetches, and it would close the logs that they read. */
+    private void endWait() {
+        synchronized (lock) {
+            isWaiting = false;
+            Thread.interrupted();
         }
     }
 
@@ -110,7 +135,12 @@ final class DirectoryFailures implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        synchronized (lock) {
+            isClosed = true;
+            if (isWaiting) {
+                thread.interrupt();
+            }
+        }
         if (thread == Thread.currentThread()) {
             return;
         }

@@ -180,6 +180,28 @@ class LogStoreTest {
         }
     }
 
+    /** Taking partitions offline completes fetches, which read the logs of other directories. */
+    @Test
+    void anUpdateDoesNotInterruptTheHandlingOfAFailure() throws Exception {
+        try (LogStore store = open(2)) {
+            store.start(MetadataImage.EMPTY);
+            Thread update = new Thread(() -> store.leave(MetadataImage.EMPTY));
+            store.beforeFailure(directory -> {
+                update.start();
+                while (update.getState() == Thread.State.RUNNABLE) {
+                    Thread.onSpinWait();
+                }
+                events.add("interrupted " + Thread.currentThread().isInterrupted());
+            });
+
+            store.directoryFailures().maybeAddOfflineLogDir(path(1), "test", new IOException("broken"));
+
+            await().until(() -> update.getState() == Thread.State.TERMINATED);
+            assertThat(events).containsExactly("interrupted false");
+            assertThat(store.ids()).doesNotContainKey(path(1));
+        }
+    }
+
     @Test
     void directoriesAreShownWithTheirStateAndWhatIsInThem() throws Exception {
         try (LogStore store =

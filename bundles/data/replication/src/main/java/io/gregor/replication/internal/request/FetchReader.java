@@ -5,6 +5,7 @@ import io.gregor.internal.replication.Replicas.PartitionFetch;
 import io.gregor.replication.internal.damage.SkippedBatches;
 import io.gregor.replication.internal.damage.SuspectReads;
 import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.ClosedSegments;
 import io.gregor.replication.internal.partition.IsrUpdater;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.PartitionReads;
@@ -310,6 +311,9 @@ public final class FetchReader {
             BrokerTopicMetrics topic = topicStats.topicStats(fetch.partition().topic());
             topic.failedFetchRequestRate().mark();
             topicStats.allTopicsStats().failedFetchRequestRate().mark();
+            if (ClosedSegments.report(broker.logs().manager(), fetch.partition().topicPartition())) {
+                return new LogReadResult(Errors.KAFKA_STORAGE_ERROR);
+            }
             if (e instanceof CorruptRecordException) {
                 // The reader comes again and again. The healer names the damage once.
                 suspects.failed(fetch.partition().topicPartition(), request.fetchOffset);

@@ -51,7 +51,7 @@ public final class OffsetLookup {
     public FoundOffset find(OffsetQuery query, FetchIsolation isolation, boolean onlyFromLeader) {
         OffsetResultHolder holder = search(query, isolation, onlyFromLeader);
         if (holder.futureHolderOpt().isPresent()) {
-            holder.futureHolderOpt().get().jobFuture().cancel(true);
+            holder.futureHolderOpt().get().jobFuture().cancel(false); // the search also reads the local log
             throw Errors.OFFSET_NOT_AVAILABLE.exception("the offset of timestamp=" + query.timestamp()
                     + " in partition=" + query.partition() + " is in remote storage");
         }

@@ -4,6 +4,7 @@ import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.replication.internal.partition.BrokerContext;
+import io.gregor.replication.internal.partition.ClosedSegments;
 import io.gregor.replication.internal.partition.FirstAppends;
 import io.gregor.replication.internal.partition.Partition;
 import io.gregor.replication.internal.partition.PartitionAppends;
@@ -42,6 +43,7 @@ import org.apache.kafka.server.purgatory.TopicPartitionOperationKey;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.LeaderHwChange;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
+import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
@@ -66,6 +68,7 @@ public final class RecordAppender {
 
     private final Purgatories purgatories;
     private final Partitions partitions;
+    private final LogManager logs;
     private final BrokerTopicStats topicStats;
     private final FirstAppends firstAppends;
     private final RefusedBatches refused = new RefusedBatches();
@@ -73,6 +76,7 @@ public final class RecordAppender {
     public RecordAppender(BrokerContext broker, Partitions partitions) {
         this.purgatories = broker.purgatories();
         this.partitions = partitions;
+        this.logs = broker.logs().manager();
         this.topicStats = broker.logs().topicStats();
         this.firstAppends = new FirstAppends(partitions, broker.logs().scheduler());
     }
@@ -182,7 +186,8 @@ public final class RecordAppender {
             markAppended(all, records, appended);
             return new LogAppendResult(appended, Optional.empty(), false);
         } catch (RuntimeException e) {
-            return failed(target, records, refused.errorOf(target, records, e));
+            RuntimeException fault = ClosedSegments.errorOf(logs, target.topicPartition(), e);
+            return failed(target, records, refused.errorOf(target, records, fault));
         }
     }
 

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.protocol.Errors;
@@ -43,9 +46,25 @@ class DelayedOffsetSearchesTest {
                 .containsExactly(Errors.REQUEST_TIMED_OUT.code());
     }
 
+    @Test
+    void aSearchThatTimesOutIsCancelledWithoutAnInterrupt() {
+        AtomicReference<Runnable> expiry = new AtomicReference<>();
+        FutureTask<Void> job = new FutureTask<>(() -> expiry.get().run(), null);
+        expiry.set(waitingFor(job, new CompletableFuture<>()));
+
+        job.run();
+
+        assertThat(Thread.interrupted()).isFalse();
+        assertThat(job).isCancelled();
+    }
+
     private DelayedOffsetSearches waitingFor(CompletableFuture<FileRecordsOrError> search) {
+        return waitingFor(new CompletableFuture<>(), search);
+    }
+
+    private DelayedOffsetSearches waitingFor(Future<Void> job, CompletableFuture<FileRecordsOrError> search) {
         ListOffsetsPartitionStatus status = ListOffsetsPartitionStatus.builder()
-                .futureHolderOpt(Optional.of(new AsyncOffsetReadFutureHolder<>(new CompletableFuture<>(), search)))
+                .futureHolderOpt(Optional.of(new AsyncOffsetReadFutureHolder<>(job, search)))
                 .build();
         return new DelayedOffsetSearches(
                 1_000,
