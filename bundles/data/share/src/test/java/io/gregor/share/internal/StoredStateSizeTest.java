@@ -61,6 +61,18 @@ class StoredStateSizeTest extends RecordsInFlightFixture {
     }
 
     @Test
+    void recordsThatAreArchivedBeforeTheirWriteAreMergedToo() {
+        acquire("slow", 1, 0, batch(0, 0));
+        acquire("gone", 1, 1, batch(1, 2));
+        write(finishNext(3 * STEP));
+
+        writes.add(records.release("gone", new DeliveryLimits(1, 100, false)));
+        store();
+
+        assertThat(stored).containsExactly(new PersisterStateBatch(1, 3002, ARCHIVED, Short.MAX_VALUE));
+    }
+
+    @Test
     void aStateThatHasGrownBeforeShrinksWithoutAnAcknowledgement() {
         acquire("slow", 1, 0, batch(0, 0));
         StateChange grown = finishNext(3 * STEP);
