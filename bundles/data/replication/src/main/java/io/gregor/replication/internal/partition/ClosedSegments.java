@@ -1,5 +1,6 @@
 package io.gregor.replication.internal.partition;
 
+import io.gregor.internal.storage.StorageFaultException;
 import java.io.IOException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -39,8 +40,9 @@ public final class ClosedSegments {
                 && logs.getLog(log.topicPartition()).orElse(null) == log;
         if (isBroken) {
             String reason = "the active segment was closed while in use: file="
-                    + active.log().file();
-            log.logDirFailureChannel().maybeAddOfflineLogDir(log.parentDir(), reason, new IOException(reason));
+                    + active.log().file() + ": this is no fault of the disk, restart the node";
+            IOException explained = new IOException(new StorageFaultException(reason));
+            log.logDirFailureChannel().maybeAddOfflineLogDir(log.parentDir(), reason, explained);
         }
         return isBroken;
     }

@@ -12,7 +12,7 @@ public final class FailedDirectories {
         return directories.rows().stream()
                 .filter(row -> row.state().equals("failed"))
                 .map(row -> "log directory has failed, and its replicas are offline: directory=" + row.path()
-                        + "; the node's log has the cause: repair or replace the disk, and restart the node")
+                        + "; fix the cause that the node's log names, and restart the node")
                 .toList();
     }
 }
