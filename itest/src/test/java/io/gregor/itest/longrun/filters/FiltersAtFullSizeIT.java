@@ -22,17 +22,23 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.utils.Utils;
@@ -146,6 +152,21 @@ class FiltersAtFullSizeIT {
                         .as("%s by %s", topic, library)
                         .containsExactly("0 1 1");
             }
+            assertThat(fetchAsKafkaGo(topic).records())
+                    .extracting(Record::offset)
+                    .containsExactly(1L);
+        }
+    }
+
+    /** This client shows a marker as a record. */
+    private static Records fetchAsKafkaGo(String topic) throws IOException {
+        var fromStart = new FetchRequest.PartitionData(Uuid.ZERO_UUID, 0, -1, MAX_MESSAGE_BYTES, Optional.empty());
+        FetchRequest fetch = FetchRequest.Builder.forConsumer(
+                        (short) 10, 500, 1, Map.of(new TopicPartition(topic, 0), fromStart))
+                .build();
+        try (RawClient client = RawClient.connect(node.port())) {
+            var topics = ((FetchResponse) client.call(fetch, 0)).data().responses();
+            return FetchResponse.recordsOrFail(topics.get(0).partitions().get(0));
         }
     }
 

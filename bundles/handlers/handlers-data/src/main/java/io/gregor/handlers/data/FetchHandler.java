@@ -8,6 +8,8 @@ import io.gregor.handlers.data.internal.EmptyBatches;
 import io.gregor.handlers.data.internal.FetchResponseBuilder;
 import io.gregor.handlers.data.internal.FilteredFetch;
 import io.gregor.handlers.data.internal.LeaderEndpoints;
+import io.gregor.handlers.data.internal.PassedGaps;
+import io.gregor.handlers.data.internal.ReadAhead;
 import io.gregor.handlers.data.internal.RecordFiltering;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.InlineHandler;
@@ -40,6 +42,7 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.FetchContext;
 import org.apache.kafka.server.config.ServerConfigs;
@@ -79,6 +82,7 @@ public final class FetchHandler implements InlineHandler {
     private final ServedMetadata metadata;
     private final Authorization authorization;
     private final int maxBytes;
+    private final PassedGaps gaps = new PassedGaps();
 
     @Activate
     public FetchHandler(
@@ -126,7 +130,7 @@ public final class FetchHandler implements InlineHandler {
                 && (fetch.isFromFollower() ? !isRefused : fetch.replicaId() == FetchRequest.CONSUMER_REPLICA_ID);
         Runnable forceComplete = skipsIdle
                 ? replicas.fetchInSession(
-                        params(fetch, context, maxBytes),
+                        params(fetch, context, maxBytes, fetch.maxWait()),
                         new SessionFetch(
                                 fetch.metadata(),
                                 session,
@@ -173,26 +177,36 @@ public final class FetchHandler implements InlineHandler {
     private @Nullable Runnable read(
             Request request, FetchRequest fetch, FetchResponseBuilder builder, List<PartitionFetch> requested) {
         Consumer<List<FetchPartitionData>> respond = read -> respond(request, fetch, builder, requested, read);
-        Consumer<List<FetchPartitionData>> done = respond;
-        int limitBytes = maxBytes;
-        if (!isOfReplica(fetch, request.context())) {
-            FilteredFetch filtered = new FilteredFetch(request, reader(fetch, request.context()), metadata, requested);
-            filtered.beforeRead(builder);
-            limitBytes = Math.min(limitBytes, filtered.maxBytes());
-            done = read -> filtered.filter(read, sent -> {
-                if (EmptyBatches.skipOffsetZero(request, requested, sent)) {
-                    request.later(() -> Optional.ofNullable(read(request, fetch, builder, requested))
-                            .ifPresent(request::onForceComplete));
-                } else {
-                    respond.accept(sent);
-                }
-            });
+        RequestContext context = request.context();
+        if (isOfReplica(fetch, context)) {
+            return readStored(params(fetch, context, maxBytes, fetch.maxWait()), requested, respond);
         }
+        ReadAhead.Read filteredRead = (maxWaitMs, done) -> {
+            FilteredFetch filtered = new FilteredFetch(request, reader(fetch, context), metadata, requested);
+            filtered.beforeRead(builder);
+            FetchParams params = params(fetch, context, Math.min(maxBytes, filtered.maxBytes()), maxWaitMs);
+            return readStored(params, requested, read -> filtered.filter(read, done));
+        };
+        if (ReadAhead.serves(request, fetch)) {
+            return new ReadAhead(request, requested, gaps, Time.SYSTEM).start(filteredRead, respond);
+        }
+        return filteredRead.start(fetch.maxWait(), sent -> {
+            if (EmptyBatches.skipOffsetZero(request, requested, sent)) {
+                request.later(() -> Optional.ofNullable(read(request, fetch, builder, requested))
+                        .ifPresent(request::onForceComplete));
+            } else {
+                respond.accept(sent);
+            }
+        });
+    }
+
+    private @Nullable Runnable readStored(
+            FetchParams params, List<PartitionFetch> requested, Consumer<List<FetchPartitionData>> done) {
         if (requested.isEmpty()) {
             done.accept(List.of());
             return null;
         }
-        return replicas.fetch(params(fetch, request.context(), limitBytes), requested, done);
+        return replicas.fetch(params, requested, done);
     }
 
     private @Nullable RequestContext reader(FetchRequest fetch, RequestContext sender) {
@@ -308,7 +322,7 @@ public final class FetchHandler implements InlineHandler {
         return partition.topic();
     }
 
-    private FetchParams params(FetchRequest fetch, RequestContext context, int limitBytes) {
+    private FetchParams params(FetchRequest fetch, RequestContext context, int limitBytes, int maxWaitMs) {
         int ofQuota = fetch.isFromFollower() ? Integer.MAX_VALUE : ByteQuotas.maxFetchBytes(quotas, context);
         int atMost = Math.min(Math.min(fetch.maxBytes(), limitBytes), ofQuota);
         Optional<ClientMetadata> client = fetch.version() >= FOLLOWER_READS
@@ -322,7 +336,7 @@ public final class FetchHandler implements InlineHandler {
         return new FetchParams(
                 fetch.replicaId(),
                 fetch.replicaEpoch(),
-                fetch.maxWait(),
+                maxWaitMs,
                 Math.min(fetch.minBytes(), atMost),
                 atMost,
                 FetchIsolation.of(fetch),

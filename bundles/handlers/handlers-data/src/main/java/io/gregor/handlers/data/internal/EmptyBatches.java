@@ -60,19 +60,25 @@ public final class EmptyBatches {
         }
         boolean hasSkipped = false;
         for (int i = 0; i < sent.size(); i++) {
-            FetchRequest.PartitionData wanted = requested.get(i).request();
             Records records = sent.get(i).records;
-            if (wanted.fetchOffset == 0
+            if (requested.get(i).request().fetchOffset == 0
                     && sent.get(i).highWatermark > 1
                     && records.sizeInBytes() > 0
                     && !advances(records)) {
-                var next = new FetchRequest.PartitionData(
-                        wanted.topicId, 1, wanted.logStartOffset, wanted.maxBytes, wanted.currentLeaderEpoch);
-                requested.set(i, new PartitionFetch(requested.get(i).partition(), next));
+                requested.set(i, from(requested.get(i), 1));
                 hasSkipped = true;
             }
         }
         return hasSkipped;
+    }
+
+    /** The same fetch from another offset. */
+    static PartitionFetch from(PartitionFetch one, long offset) {
+        FetchRequest.PartitionData wanted = one.request();
+        return new PartitionFetch(
+                one.partition(),
+                new FetchRequest.PartitionData(
+                        wanted.topicId, offset, wanted.logStartOffset, wanted.maxBytes, wanted.currentLeaderEpoch));
     }
 
     /** Whether these records move a consumer on. A bridge that ends at offset 0 may not. */

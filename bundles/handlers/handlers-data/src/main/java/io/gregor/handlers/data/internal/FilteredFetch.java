@@ -167,7 +167,7 @@ public final class FilteredFetch {
         return with(read, Errors.forException(refusal.invalidException()), MemoryRecords.EMPTY, List.of());
     }
 
-    private static FetchPartitionData with(
+    static FetchPartitionData with(
             FetchPartitionData read, Errors error, Records records, List<AbortedTransaction> aborted) {
         return new FetchPartitionData(
                 error,
