@@ -155,6 +155,33 @@ class ProducerLimitIT {
     }
 
     @Test
+    void kafkajsIsRefusedAsAWholeAndAdmittedAtAnySequence() throws Exception {
+        try (RawClient kafkajs = RawClient.connect(node.port())) {
+            long known = nextId - 2;
+            assertThat(sendAsKafkajs(kafkajs, known)).containsOnlyKeys(Errors.NOT_ENOUGH_REPLICAS);
+
+            setLimit(1_000_000);
+
+            assertThat(sendAsKafkajs(kafkajs, known)).containsOnlyKeys(Errors.NONE);
+        }
+    }
+
+    /** Sends the producer's second batch to a partition that knows it, and to one that does not. */
+    private static Map<Errors, Integer> sendAsKafkajs(RawClient client, long producerId) throws IOException {
+        ProduceRequestData data = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(30_000);
+        for (String topic : List.of("careless", "orders")) {
+            SimpleRecord record = new SimpleRecord(System.currentTimeMillis(), new byte[1]);
+            MemoryRecords records =
+                    MemoryRecords.withIdempotentRecords(0L, Compression.NONE, producerId, (short) 0, 1, 0, record);
+            data.topicData()
+                    .add(new TopicProduceData()
+                            .setName(topic)
+                            .setPartitionData(List.of(new PartitionProduceData().setRecords(records))));
+        }
+        return client.call(new ProduceRequest(data, (short) 7), 0).errorCounts();
+    }
+
+    @Test
     void aReplacedBundleCountsTheEntriesAndKeepsTheLimit() throws Exception {
         double before = metric("LargestClientEntries");
         String id = succeed("felix:lb -s")

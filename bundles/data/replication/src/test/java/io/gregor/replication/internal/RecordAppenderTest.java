@@ -10,22 +10,27 @@ import static io.gregor.replication.internal.TestRecords.records;
 import static io.gregor.replication.internal.TestRecords.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
+import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.server.storage.log.FetchPartitionData;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordAppenderTest extends ReplicaManagerFixture {
     @Test
@@ -107,6 +112,28 @@ class RecordAppenderTest extends ReplicaManagerFixture {
         }
 
         assertThat(values(broker.fetch(from(ALONE, 0)))).containsExactly("a", "b", "a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, NONE", "false, NOT_ENOUGH_REPLICAS"})
+    void anUnknownProducerContinuesAtOnceIfItSendsOneRequestAtATime(boolean sendsOneAtATime, Errors expected) {
+        List<PartitionResponse> responses = new ArrayList<>();
+        class Client implements AppendListener, BooleanSupplier {
+            @Override
+            public boolean getAsBoolean() {
+                return sendsOneAtATime;
+            }
+
+            @Override
+            public void acknowledged(List<PartitionResponse> results) {
+                responses.addAll(results);
+            }
+        }
+        List<PartitionRecords> batch = List.of(new PartitionRecords(ALONE, idempotent(9, 40, "a")));
+
+        broker.replicas.append(ALL, 100, false, AppendOrigin.CLIENT, batch, RequestLocal.noCaching(), new Client());
+
+        assertThat(responses).extracting(response -> response.error).containsExactly(expected);
     }
 
     @Test

@@ -10,6 +10,8 @@ import io.gregor.handlers.data.internal.LeaderEndpoints;
 import io.gregor.handlers.data.internal.PlainAppends;
 import io.gregor.handlers.data.internal.PluginAppends;
 import io.gregor.handlers.data.internal.ProduceResponseBuilder;
+import io.gregor.handlers.data.internal.ProducerAdmission;
+import io.gregor.handlers.data.internal.ProducerLibrary;
 import io.gregor.handlers.data.internal.RecordFiltering;
 import io.gregor.handlers.data.internal.TransactionalBatches;
 import io.gregor.handlers.data.internal.WholeRefusal;
@@ -20,7 +22,6 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.replication.ProducerLimit;
-import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import io.gregor.internal.replication.Replicas;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
 import io.gregor.internal.transactions.TransactionVerification;
@@ -32,6 +33,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -51,7 +53,6 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.RecordValidationStats;
-import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -124,20 +125,18 @@ public final class ProduceHandler implements InlineHandler {
     }
 
     /** One request; owned by the thread that handles it until its records are appended. */
-    private final class Call implements Replicas.AppendListener {
+    private final class Call implements Replicas.AppendListener, BooleanSupplier {
         private final Request request;
         private final RequestContext context;
         private final ProduceRequest produce;
         private final MetadataCache cache;
         private final ProduceResponseBuilder builder;
+        private final ProducerAdmission admission;
         private final List<PartitionRecords> accepted = new ArrayList<>();
         private final List<TopicPartition> partitions = new ArrayList<>();
         private boolean mayTransact;
         private Map<TopicPartition, Errors> unverified = Map.of();
-
-        /** Stays in force for the append, because the batch was not verified. */
-        private @Nullable ReachedException refusal;
-
+        private ProducerLibrary library = ProducerLibrary.OTHER;
         private long temporaryMemoryBytes;
         private long conversionNs;
 
@@ -151,6 +150,7 @@ public final class ProduceHandler implements InlineHandler {
             this.cache = metadata.cache();
             this.builder = new ProduceResponseBuilder(
                     request.apiVersion(), new LeaderEndpoints(replicas, cache, context.listenerName));
+            this.admission = new ProducerAdmission(replicas, producerLimit, context);
         }
 
         void run(@Nullable AppendTerms terms) {
@@ -160,6 +160,7 @@ public final class ProduceHandler implements InlineHandler {
                     return;
                 }
             }
+            library = ProducerLibrary.of(context, accepted);
             RecordFilters filters = RecordFiltering.of(request, metadata);
             if (terms != null) {
                 filters = PluginAppends.apply(terms, context, filters, accepted);
@@ -172,14 +173,21 @@ public final class ProduceHandler implements InlineHandler {
         }
 
         private void storeFiltered() {
-            TopicPartition refused = wholeRefusal.apply(context, accepted);
+            TopicPartition refused = isAllOrNothing() ? wholeRefusal.apply(context, accepted) : null;
             if (refused != null) {
                 builder.putFirst(refused);
             }
             store();
         }
 
+        private boolean isAllOrNothing() {
+            return library == ProducerLibrary.KAFKAJS && accepted.size() > 1;
+        }
+
         private void store() {
+            if (isAllOrNothing()) {
+                admission.decideForAll(accepted);
+            }
             if (accepted.isEmpty()) {
                 respond();
             } else if (mayTransact) {
@@ -192,28 +200,13 @@ public final class ProduceHandler implements InlineHandler {
         /** Verification can add a partition to the transaction, whose marker would then add the refused entry. */
         private void verify() {
             List<PartitionRecords> admitted = new ArrayList<>(accepted);
-            admitted.removeIf(this::isBeyondLimit);
+            admitted.removeIf(admission::refuses);
             CompletableFuture<Verified> verified = new TransactionalBatches(admitted)
                     .verify(verification, produce.transactionalId(), request.apiVersion());
             if (verified.isDone()) {
                 appendVerified(verified.join());
             } else {
                 var unused = verified.thenAccept(found -> request.later(() -> appendVerified(found)));
-            }
-        }
-
-        private boolean isBeyondLimit(PartitionRecords one) {
-            UnifiedLog log = replicas.log(one.partition().topicPartition()).orElse(null);
-            if (log == null
-                    || ProducerLimit.isKnown(log, one.records().firstBatch().producerId())) {
-                return false;
-            }
-            try {
-                beforeNewProducer();
-                return false;
-            } catch (ReachedException reached) {
-                refusal = reached;
-                return true;
             }
         }
 
@@ -319,10 +312,13 @@ public final class ProduceHandler implements InlineHandler {
 
         @Override
         public void beforeNewProducer() {
-            if (refusal != null) {
-                throw refusal;
-            }
-            producerLimit.admit(context);
+            admission.admit();
+        }
+
+        /** Tells the partition whether the client sends one request at a time; the listener has no method for that. */
+        @Override
+        public boolean getAsBoolean() {
+            return library.sendsOneRequestAtATime();
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.gregor.internal.replication.Replicas.AppendListener;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Time;
@@ -18,7 +19,10 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  * could then never be stored, and librdkafka would report it as delivered.
  *
  * <p>A client retries in order. So a batch that does not begin at 0 is refused with a retriable error, and passes when
- * it comes again without a lower one having come. Shared: any thread.
+ * it comes again without a lower one having come.
+ *
+ * <p>A client that sends one request at a time is not refused, because its batches cannot overtake each other. kafkajs
+ * would answer the refusal by using the sequences of the request's other partitions again. Shared: any thread.
  */
 final class UnknownProducers {
     /** Beyond this, the log alone decides. */
@@ -55,11 +59,18 @@ final class UnknownProducers {
             forget(batch.producerId()); // this may be the earlier batch that a later one waits for
             throw reached;
         }
-        if (sequence >= 0 && !admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
+        if (sequence >= 0
+                && !sendsOneRequestAtATime(client)
+                && !admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
             throw new NotEnoughReplicasException("producerId=" + batch.producerId() + " is new to partition="
                     + log.topicPartition() + " but begins at sequence=" + sequence + "; retry in order");
         }
         return true;
+    }
+
+    /** The Produce handler says so through this interface of the JDK, because the listener has no method for it. */
+    private static boolean sendsOneRequestAtATime(AppendListener client) {
+        return client instanceof BooleanSupplier oneAtATime && oneAtATime.getAsBoolean();
     }
 
     /** A filter has refused this batch. The later ones must not pass for having come twice, since it may come again. */

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -22,16 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores nothing of an idempotent kafkajs request if a filter refuses one of its batches for good. After any error,
+ * Stores nothing of an idempotent kafkajs request if a filter refuses one of its batches. After any error,
  * kafkajs takes back the sequences of the whole request. The next batch for a partition that had succeeded would look like
  * a retry, and be acknowledged without being stored.
  *
  * <p>The other batches get a retriable error, so a client that only resembles kafkajs sends them again. Those that are
- * stored already still succeed, and so do all after a refusal that may pass. The log then warns. Shared: any thread.
+ * stored already still succeed, and the log then warns. Shared: any thread.
  */
 public final class WholeRefusal {
     private static final Logger LOGGER = LoggerFactory.getLogger(WholeRefusal.class);
-    private static final short NEWEST_VERSION_OF_KAFKAJS = 7;
     private static final long LOG_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Replicas replicas;
@@ -45,37 +44,33 @@ public final class WholeRefusal {
     }
 
     /**
-     * Refuses the other batches, if that is needed.
+     * Refuses the other batches of a request from {@link ProducerLibrary#KAFKAJS}, if that is needed.
      *
-     * @return the partition whose error must come first, because kafkajs acts on that alone; null if nothing was done
+     * @return the partition whose error must come first, because kafkajs acts on that alone; null if any may
      */
     public @Nullable TopicPartition apply(RequestContext client, List<PartitionRecords> all) {
-        if (client.apiVersion() > NEWEST_VERSION_OF_KAFKAJS
-                || all.size() < 2
-                || !client.clientInformation.equals(ClientInformation.EMPTY)) {
-            return null;
-        }
         PartitionRecords refused = all.stream()
-                .filter(one -> isRefusedByFilter(one)
-                        && isOfIdempotentKafkajs(one.records().firstBatch())
-                        && isNew(one))
+                .filter(one -> isRefusedByFilter(one) && isNew(one))
                 .max(Comparator.comparing(WholeRefusal::isRefusedForGood))
                 .orElse(null);
         if (refused == null) {
             return null;
         }
         TopicPartition cause = refused.partition().topicPartition();
-        if (isRefusedForGood(refused)) {
-            var retry = new RecordValidationException(
-                    Errors.NOT_ENOUGH_REPLICAS.exception(
-                            "a filter refuses partition=" + cause + " of this request; retry without it"),
-                    List.of());
-            all.replaceAll(other -> other.refusal() == null ? other.filtered(other.records(), retry) : other);
-        }
-        if (all.stream().anyMatch(other -> other.refusal() == null || !isNew(other))) {
+        refuseRemaining(
+                all,
+                Errors.NOT_ENOUGH_REPLICAS.exception(
+                        "a filter refuses partition=" + cause + " of this request; retry without it"));
+        if (!all.stream().allMatch(this::isNew)) {
             warn(client, cause);
         }
         return isRefusedForGood(refused) ? cause : null;
+    }
+
+    /** Gives this error to each batch that has no refusal yet. */
+    static void refuseRemaining(List<PartitionRecords> all, ApiException retriable) {
+        var refusal = new RecordValidationException(retriable, List.of());
+        all.replaceAll(one -> one.refusal() == null ? one.filtered(one.records(), refusal) : one);
     }
 
     private void warn(RequestContext client, TopicPartition cause) {
@@ -101,11 +96,6 @@ public final class WholeRefusal {
     private static boolean isRefusedForGood(PartitionRecords one) {
         RecordValidationException refusal = one.refusal();
         return refusal != null && !(refusal.invalidException() instanceof RetriableException);
-    }
-
-    /** Java's producers leave the leader epoch at -1. */
-    private static boolean isOfIdempotentKafkajs(RecordBatch batch) {
-        return batch.hasProducerId() && batch.partitionLeaderEpoch() == 0;
     }
 
     /** The retry of a stored batch succeeds despite its refusal, and must not hold up the others. */
