@@ -5,7 +5,7 @@ const { Kafka } = require('kafkajs')
 
 const BATCH_BYTES = 1_000_000
 const [bootstrap, command, topic, file, number] = process.argv.slice(3)
-const kafka = new Kafka({ brokers: [bootstrap], connectionTimeout: 20_000 })
+const kafka = new Kafka({ brokers: bootstrap.split(','), connectionTimeout: 20_000 })
 const lines = () => readFileSync(file, 'utf8').trim().split('\n')
 
 async function connect() {
