@@ -55,6 +55,7 @@ public final class ReadAhead {
 
     private final Queue<Runnable> waits = new ConcurrentLinkedQueue<>();
     private volatile boolean isForced;
+    private volatile boolean isDone;
     private int reads;
 
     /** One filtered read of the requested partitions. */
@@ -81,17 +82,19 @@ public final class ReadAhead {
                 && EmptyBatches.mayStop(request);
     }
 
-    /** Reads until there is something to respond with. Returns the action that completes the fetch early. */
-    public Runnable start(Read read, Consumer<List<FetchPartitionData>> respond) {
+    /** Reads until there is something to respond with. Returns the action that completes the fetch early, or null. */
+    public @Nullable Runnable start(Read read, Consumer<List<FetchPartitionData>> respond) {
         for (int i = 0; i < requested.size(); i++) {
             PartitionFetch one = requested.get(i);
             advance(i, gaps.take(request.context().connectionId, one.partition(), one.request().fetchOffset));
         }
         readNext(read, respond);
-        return () -> {
-            isForced = true;
-            waits.forEach(Runnable::run);
-        };
+        return isDone ? null : this::forceComplete;
+    }
+
+    private void forceComplete() {
+        isForced = true;
+        waits.forEach(Runnable::run);
     }
 
     private void readNext(Read read, Consumer<List<FetchPartitionData>> respond) {
@@ -105,6 +108,7 @@ public final class ReadAhead {
             if (hasAdvanced && sent.stream().allMatch(ReadAhead::isBlank) && mayReadAgain()) {
                 request.later(() -> readNext(read, respond));
             } else {
+                isDone = true;
                 rememberGaps(sent);
                 respond.accept(sent);
             }

@@ -46,7 +46,7 @@ public final class WholeRefusal {
     /**
      * Refuses the other batches of a request from {@link ProducerLibrary#KAFKAJS}, if that is needed.
      *
-     * @return the partition whose error must come first, because kafkajs acts on that alone; null if any may
+     * @return the partition whose error must come first, because kafkajs acts on that alone; null if the order does not matter
      */
     public @Nullable TopicPartition apply(RequestContext client, List<PartitionRecords> all) {
         PartitionRecords refused = all.stream()
