@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.plugins.PluginJar;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -58,23 +59,41 @@ public record NextRelease(Path directory, String version) {
     private static final String COMMA_OUTSIDE_QUOTES = ",(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)";
 
     public static NextRelease in(Path parent, String version) throws IOException {
+        return empty(parent, version).copying(GregorProcess.DISTRIBUTION, "bin", "lib", "bundles", "config");
+    }
+
+    /** Copies a real release with its shipped plugins, so that only its owner can write to it. */
+    public static NextRelease copyOf(Path distribution, Path parent) throws IOException {
+        return empty(parent, versionOf(distribution))
+                .copying(distribution, "bin", "lib", "bundles", "config", "plugins");
+    }
+
+    private static NextRelease empty(Path parent, String version) throws IOException {
         Path directory = parent.resolve("gregor-" + version);
         Files.createDirectory(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        return new NextRelease(directory, version).copying("bin", "lib", "bundles", "config");
+        return new NextRelease(directory, version);
+    }
+
+    /** Reads a distribution's version from the name of its launcher. */
+    public static String versionOf(Path distribution) throws IOException {
+        try (DirectoryStream<Path> launchers =
+                Files.newDirectoryStream(distribution.resolve("lib"), "launcher-*.jar")) {
+            return launchers.iterator().next().getFileName().toString().replaceAll("^launcher-|\\.jar$", "");
+        }
     }
 
     /** Adds the shipped plugins. */
     public NextRelease withPlugins() throws IOException {
-        return copying("plugins");
+        return copying(GregorProcess.DISTRIBUTION, "plugins");
     }
 
-    private NextRelease copying(String... folders) throws IOException {
+    private NextRelease copying(Path distribution, String... folders) throws IOException {
         for (String folder : folders) {
-            try (Stream<Path> files = Files.walk(GregorProcess.DISTRIBUTION.resolve(folder))) {
+            try (Stream<Path> files = Files.walk(distribution.resolve(folder))) {
                 for (Path file :
                         files.filter(one -> !one.toString().contains(".jsa")).toList()) {
-                    String path = GregorProcess.DISTRIBUTION.relativize(file).toString();
+                    String path = distribution.relativize(file).toString();
                     own(Files.copy(
                             file, directory.resolve(path.replaceAll("launcher-.*", "launcher-" + version + ".jar"))));
                 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -27,6 +28,7 @@ public final class Changes implements Part {
 
     private final Wiring wiring = new Wiring();
     private final int wantedUpdates;
+    private final Optional<Path> updateTo;
 
     /** A node's file stays as it was at first, so each restart depends on the stored values. */
     private final Map<Integer, Map<String, String>> files = new ConcurrentHashMap<>();
@@ -43,8 +45,12 @@ public final class Changes implements Part {
     private RolloutChanges rollouts;
     private UpdateChanges updates;
 
-    /** With {@code wantedUpdates} above 0, the run ends after so many rounds of the change {@code update}. */
-    public Changes(int wantedUpdates) {
+    /**
+     * With {@code wantedUpdates} above 0, the run ends after so many rounds of the change {@code update}. That change
+     * takes the distribution {@code updateTo}, if there is one.
+     */
+    public Changes(int wantedUpdates, Optional<Path> updateTo) {
+        this.updateTo = updateTo;
         this.wantedUpdates = wantedUpdates;
     }
 
@@ -107,7 +113,7 @@ public final class Changes implements Part {
         credentials = new CredentialChanges(testbed, steps, settings, wiring);
         plugins = new PluginChanges(testbed, steps);
         rollouts = new RolloutChanges(testbed, steps, plugins);
-        updates = new UpdateChanges(testbed, steps);
+        updates = new UpdateChanges(testbed, steps, updateTo);
         try {
             Files.writeString(authorities(), Security.authorities());
         } catch (IOException fault) {
@@ -156,6 +162,10 @@ public final class Changes implements Part {
             if (updates.rounds() < wantedUpdates) {
                 throw new IllegalStateException(
                         "rounds=" + updates.rounds() + " of --updates=" + wantedUpdates + "; raise --minutes");
+            }
+            if (updateTo.isPresent() && updates.rounds() == 0) {
+                throw new IllegalStateException(
+                        "no node has gone to --update-to=" + updateTo.get() + " and back; raise --minutes");
             }
         }
     }

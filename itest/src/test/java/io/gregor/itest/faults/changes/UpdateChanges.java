@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -27,12 +28,13 @@ import org.apache.kafka.common.utils.Utils;
  * Owned by the thread of the changes; any thread may ask for the rounds. The voters take turns to update all bundles and
  * to undo that. A round counts when both commands have succeeded. If the undo does not, the node keeps the new release,
  * also through a restart, and tries again in its next turn.
+ *
+ * <p>A node keeps a real release until its next turn, so that both releases meet the faults, and each other.
  */
 final class UpdateChanges {
-    private static final String VERSION = "9.0.1";
+    private static final String REBUILT_VERSION = "9.0.1";
     private static final String WATCH = " --for 500ms";
     private static final String REFUSAL = "the node stays with ";
-    private static final Pattern RUNS_NEXT = Pattern.compile("(?m)^running +" + Pattern.quote(VERSION));
     private static final Pattern BUSY = Pattern.compile("in flight|not ready|starting or stopping|the node stops");
     private static final Duration AFTER_A_MISS = Duration.ofSeconds(1);
 
@@ -66,15 +68,18 @@ final class UpdateChanges {
 
     private final Testbed testbed;
     private final Steps steps;
+    private final Optional<Path> realRelease;
     private final AtomicInteger rounds = new AtomicInteger();
     private final Map<Miss, Integer> misses = new EnumMap<>(Miss.class);
     private final Set<Node> updated = new HashSet<>();
     private final List<Node> nodeOfRound = new ArrayList<>();
     private final List<Sample> samples = new ArrayList<>();
-    private Path release;
+    private NextRelease release;
     private int turns;
 
-    UpdateChanges(Testbed testbed, Steps steps) {
+    /** Without a real release, the nodes update to a build of their own bundles with another version. */
+    UpdateChanges(Testbed testbed, Steps steps, Optional<Path> realRelease) {
+        this.realRelease = realRelease;
         this.testbed = testbed;
         this.steps = steps;
     }
@@ -85,13 +90,17 @@ final class UpdateChanges {
 
     String takeTurn() {
         Node node = testbed.voters().get(turns++ % testbed.voters().size());
-        String apply = "update:apply " + release(node) + WATCH;
+        NextRelease next = release(node);
+        Pattern runsNext = Pattern.compile("(?m)^running +" + Pattern.quote(next.version()));
         long beginMs = steps.nowMs();
         try {
-            if (!RUNS_NEXT.matcher(show(node)).find()) {
+            if (!runsNext.matcher(show(node)).find()) {
                 updated.remove(node);
-                order(node, apply);
+                order(node, "update:apply " + next.directory() + WATCH);
                 updated.add(node);
+                if (realRelease.isPresent()) {
+                    return node + ", updated to " + next.version();
+                }
             }
             order(node, "update:undo" + WATCH);
         } catch (Missed missed) {
@@ -106,16 +115,17 @@ final class UpdateChanges {
             return node + ", an interrupted update undone";
         }
         nodeOfRound.add(node);
-        return node + ", all bundles updated and back: round=" + rounds.incrementAndGet() + measure(node);
+        return node + ", the update undone: round=" + rounds.incrementAndGet() + measure(node);
     }
 
     /** The homes' parent is a path that only root can change, wherever the run's directory is. */
-    private Path release(Node node) {
+    private NextRelease release(Node node) {
         if (release == null) {
             try {
-                release = NextRelease.in(node.home().getParent(), VERSION)
-                        .changing(NextRelease.ALL)
-                        .directory();
+                Path parent = node.home().getParent();
+                release = realRelease.isPresent()
+                        ? NextRelease.copyOf(realRelease.get(), parent)
+                        : NextRelease.in(parent, REBUILT_VERSION).changing(NextRelease.ALL);
             } catch (IOException fault) {
                 throw new UncheckedIOException(fault);
             }
@@ -215,7 +225,7 @@ final class UpdateChanges {
     void deleteRelease() {
         if (release != null) {
             try {
-                Utils.delete(release.toFile());
+                Utils.delete(release.directory().toFile());
             } catch (IOException fault) {
                 throw new UncheckedIOException(fault);
             }

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -50,7 +51,7 @@ public final class Main {
         System.exit(2);
     }
 
-    private static List<Part> parts(int updates) {
+    private static List<Part> parts(int updates, Optional<Path> updateTo) {
         return List.of(
                 new ProcessFaults(),
                 new NetworkFaults(),
@@ -59,7 +60,7 @@ public final class Main {
                 new Mistakes(),
                 new SecondDisk(),
                 new ForgottenThrottle(),
-                new Changes(updates),
+                new Changes(updates, updateTo),
                 new Recreation(),
                 new Tiering(),
                 new RecordFilterChanges(),
@@ -68,14 +69,14 @@ public final class Main {
     }
 
     private static void list(String title, Function<Part, List<Fault>> kinds) {
-        System.out.println(title + ": " + String.join(" ", Selection.names(parts(0), kinds)));
+        System.out.println(title + ": " + String.join(" ", Selection.names(parts(0, Optional.empty()), kinds)));
     }
 
     private static Result run(Options options) throws IOException {
         Hosts.Plan plan = options.plan();
         Program program = plan.program();
-        Selection selection =
-                Selection.of(parts(options.updates()), options.faults(), options.changes(), program.isKafka());
+        Selection selection = Selection.of(
+                parts(options.updates(), options.updateTo()), options.faults(), options.changes(), program.isKafka());
         print(options.command());
         print("starting " + plan.voters() + " nodes of " + program.name() + " in " + plan.directory());
         if (!program.isKafka()) {

@@ -5,6 +5,7 @@ import io.gregor.itest.faults.hosts.Hosts;
 import io.gregor.testkit.Program;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Immutable. The options that {@code itest/faults/run} has checked and passes as system properties. */
 record Options(
@@ -14,6 +15,7 @@ record Options(
         String faults,
         String changes,
         int updates,
+        Optional<Path> updateTo,
         String command) {
     static Options read() {
         Program program = value("kafka").isEmpty()
@@ -26,6 +28,7 @@ record Options(
                 value("faults"),
                 value("changes"),
                 number("updates"),
+                Optional.of(value("update_to")).filter(path -> !path.isEmpty()).map(Path::of),
                 value("command"));
     }
 

@@ -9,6 +9,7 @@ import io.gregor.itest.faults.changes.Changes;
 import io.gregor.itest.faults.hosts.NetworkFaults;
 import io.gregor.itest.faults.hosts.ProcessFaults;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SelectionTest {
@@ -38,7 +39,7 @@ class SelectionTest {
 
     @Test
     void makesUpdatesOnlyIfTheyAreNamed() {
-        List<Part> parts = List.of(new Changes(0));
+        List<Part> parts = List.of(new Changes(0, Optional.empty()));
 
         assertThat(Selection.of(parts, "none", "all", false).changes())
                 .map(Fault::name)
