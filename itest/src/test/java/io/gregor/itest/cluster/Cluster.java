@@ -284,8 +284,13 @@ public final class Cluster implements AutoCloseable {
 
     /** Runs {@code bin/gregor} with these words on a node's home. It may take as long as a restart of every node. */
     public Finished gregor(int id, String words) {
+        return gregor(GregorProcess.DISTRIBUTION, id, words);
+    }
+
+    /** The same with the command of any release. */
+    public Finished gregor(Path distribution, int id, String words) {
         Path log = directory.resolve("command-" + UUID.randomUUID() + ".log");
-        Program program = Program.gregor(GregorProcess.DISTRIBUTION)
+        Program program = Program.gregor(distribution)
                 .withEnvironment(Map.of("GREGOR_HOME", spec(id).home().toString()));
         int status = Commands.run(
                 program.command(List.of(words.split(" "))),

@@ -125,6 +125,11 @@ public final class DefaultClients implements AutoCloseable {
         startScript(new Tally("kafkajs" + suffix, System::nanoTime), "node", "kafkajs-clients.js");
     }
 
+    /** The settings for further Java clients, whose dropped connections then count with those of the library. */
+    Map<String, Object> javaConnection() {
+        return settings(Map.of("client.id", disconnects.clientId()));
+    }
+
     /** The topics that must exist before {@link #start}. */
     public List<String> topics() {
         return LIBRARIES.stream().map(library -> library + suffix).toList();
@@ -202,8 +207,7 @@ public final class DefaultClients implements AutoCloseable {
     }
 
     private void produce(Tally tally) {
-        Map<String, Object> settings = settings(Map.of("client.id", disconnects.clientId()));
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+        try (var producer = new KafkaProducer<>(javaConnection(), new StringSerializer(), new StringSerializer())) {
             for (int next = 0; pace.awaitTurn(PAUSE_MS); next++) {
                 int number = next;
                 tally.sent();

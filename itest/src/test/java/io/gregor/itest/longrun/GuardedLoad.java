@@ -7,36 +7,57 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.itest.Background;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.shipped.Operator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Writes good records, records that break a contract and records that break a guard rail to each partition, and reads
  * them through a mask. Shared: the clients have a thread of their own.
  */
 final class GuardedLoad implements AutoCloseable {
-    /** The commands that set the rules which this load checks. */
-    static final List<String> RULES = List.of(
+    static final List<String> SHIPPED = List.of("balance", "contracts", "faults", "guardrails", "transforms");
+
+    private static final List<String> RULES = List.of(
             "contract:set orders --rule 'value.n >= 0' --mode reject",
             "transform:set orders cards --mask card",
             "guardrail:set durable acks-all --topic orders --mode refuse");
 
+    private final Map<String, Object> connection;
     private final AtomicInteger rounds = new AtomicInteger();
     private final CompletableFuture<Void> clients;
     private volatile boolean isOver;
 
-    GuardedLoad(Cluster cluster, List<TopicPartition> orders) {
-        clients = Background.run(() -> run(cluster, orders));
+    /** Takes the settings with which all clients connect. */
+    GuardedLoad(Map<String, Object> connection, List<TopicPartition> orders) {
+        this.connection = connection;
+        clients = Background.run(() -> run(orders));
+    }
+
+    /** Enables all shipped plugins, creates the topic, and sets the rules that this load checks. */
+    static List<TopicPartition> prepare(Cluster cluster) {
+        Operator operator = new Operator(cluster.spec(1).home());
+        List<TopicPartition> orders = cluster.topics().create("orders", 12, "min.insync.replicas=2");
+        SHIPPED.forEach(name -> operator.run("plugin:enable " + name + " --cluster"));
+        RULES.forEach(operator::run);
+        Cluster.BROKERS.forEach(id ->
+                soon().until(() -> cluster.shell(id, "guardrail:list").output().contains("durable")));
+        return orders;
     }
 
     /** Returns the number of rounds so far, or throws what the clients have found. */
@@ -47,11 +68,14 @@ final class GuardedLoad implements AutoCloseable {
         return rounds.get();
     }
 
-    private void run(Cluster cluster, List<TopicPartition> orders) {
-        try (var sound = cluster.clients().producer();
-                var bad = cluster.clients().producer("enable.idempotence=false");
-                var careless = cluster.clients().producer("enable.idempotence=false", "acks=1");
-                var consumer = cluster.clients().consumer("fetch.max.wait.ms=20")) {
+    private void run(List<TopicPartition> orders) {
+        try (var sound = producer(Map.of());
+                var bad = producer(Map.of("enable.idempotence", false));
+                var careless = producer(Map.of("enable.idempotence", false, "acks", "1"));
+                var consumer = new KafkaConsumer<>(
+                        settings(Map.of("fetch.max.wait.ms", 20)),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
             consumer.assign(orders);
             consumer.seekToBeginning(orders);
             for (; !isOver; rounds.incrementAndGet()) {
@@ -70,6 +94,16 @@ final class GuardedLoad implements AutoCloseable {
                         .doesNotContain("secret"));
             }
         }
+    }
+
+    private KafkaProducer<String, String> producer(Map<String, Object> own) {
+        return new KafkaProducer<>(settings(own), new StringSerializer(), new StringSerializer());
+    }
+
+    private Map<String, Object> settings(Map<String, Object> own) {
+        Map<String, Object> settings = new HashMap<>(connection);
+        settings.putAll(own);
+        return settings;
     }
 
     private static List<Future<RecordMetadata>> send(

@@ -25,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongRun(property = RollingUpdateIT.FROM, inGroup = "")
 class PluginsFollowTheReleaseIT {
-    private static final List<String> SHIPPED = List.of("balance", "contracts", "faults", "guardrails", "transforms");
-
     /** Two thirds of the load's records are refused on purpose, and the nodes share a machine. */
     private static final String LENIENT = " --for 2s --allow-idle --max-errors 100% --max-latency 1000x";
 
@@ -50,12 +48,8 @@ class PluginsFollowTheReleaseIT {
             cluster = started;
             cluster.start();
             Operator operator = new Operator(cluster.spec(1).home());
-            List<TopicPartition> orders = cluster.topics().create("orders", 12, "min.insync.replicas=2");
-            SHIPPED.forEach(name -> operator.run("plugin:enable " + name + " --cluster"));
-            GuardedLoad.RULES.forEach(operator::run);
-            Cluster.BROKERS.forEach(id -> soon().until(
-                            () -> cluster.shell(id, "guardrail:list").output().contains("durable")));
-            try (GuardedLoad load = new GuardedLoad(cluster, orders)) {
+            List<TopicPartition> orders = GuardedLoad.prepare(cluster);
+            try (GuardedLoad load = new GuardedLoad(cluster.clients().settings(), orders)) {
                 load.awaitProgress();
                 assertThat(roll("update " + dead + LENIENT, previous, load))
                         .containsPattern("rolled back: .* has not started");
@@ -102,7 +96,7 @@ class PluginsFollowTheReleaseIT {
     }
 
     private void awaitPlugins(int id, Path release) throws IOException {
-        for (String name : SHIPPED) {
+        for (String name : GuardedLoad.SHIPPED) {
             try (JarFile jar =
                     new JarFile(release.resolve("plugins/" + name + ".jar").toFile())) {
                 String live =

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -44,7 +45,8 @@ class ReleasesAreTakenOverIT {
         List<String> settings = new ArrayList<>(StatefulClients.NODE_SETTINGS);
         settings.add("gregor.http.listeners=http://127.0.0.1:" + GregorProcess.freePort());
         try (SecuredNode secured = SecuredNode.startWithAuthorizer(home, settings.toArray(String[]::new));
-                StatefulClients stateful = new StatefulClients(secured.process())) {
+                StatefulClients stateful = new StatefulClients(
+                        Map.of("bootstrap.servers", secured.process().bootstrap()))) {
             GregorProcess node = secured.process();
             Load.createTopics(node);
             DynamicState state = new DynamicState(secured, PARTITIONS);

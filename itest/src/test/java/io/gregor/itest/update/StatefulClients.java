@@ -3,7 +3,6 @@ package io.gregor.itest.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.Background;
-import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.longrun.Pace;
 import java.time.Duration;
@@ -36,9 +35,9 @@ import org.apache.kafka.common.serialization.IntegerSerializer;
  * Clients that notice if a coordinator forgets anything: a transactional producer, a member of a group of each protocol,
  * a share consumer, and an admin client. Each has a thread, and ends at its first error. Owned by the test thread.
  */
-final class StatefulClients implements AutoCloseable {
+public final class StatefulClients implements AutoCloseable {
     /** Members learn of a rebalance at once, and deleted topics give their files back. */
-    static final List<String> NODE_SETTINGS = List.of(
+    public static final List<String> NODE_SETTINGS = List.of(
             "group.consumer.min.heartbeat.interval.ms=500",
             "group.consumer.heartbeat.interval.ms=500",
             "group.share.min.heartbeat.interval.ms=500",
@@ -60,19 +59,20 @@ final class StatefulClients implements AutoCloseable {
     private static final long PAUSE_MS = 100;
     private static final Duration POLL = Duration.ofMillis(200);
 
-    private final GregorProcess node;
+    private final Map<String, Object> connection;
     private final Pace pace = new Pace();
     private final Map<String, Client> clients = new LinkedHashMap<>();
 
     /** The count is that of the completed steps, which is also the next number. */
     private record Client(AtomicInteger count, CompletableFuture<Void> end) {}
 
-    StatefulClients(GregorProcess node) {
-        this.node = node;
+    /** Takes the settings with which all clients connect. Their topics get the default number of replicas. */
+    public StatefulClients(Map<String, Object> connection) {
+        this.connection = connection;
     }
 
     /** Returns when all clients work. */
-    void start() {
+    public void start() {
         AlterConfigOp earliest =
                 new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
         try (Admin admin = Admin.create(settings(Map.of()))) {
@@ -96,7 +96,7 @@ final class StatefulClients implements AutoCloseable {
     }
 
     /** Waits until each client has completed a step that began after this call. Throws the error of one that has ended. */
-    void awaitProgress() {
+    public void awaitProgress() {
         Map<String, Integer> before = new HashMap<>();
         clients.forEach((name, client) -> before.put(name, client.count().get()));
         clients.forEach((name, client) -> Waits.soon().alias(name).until(() -> {
@@ -106,14 +106,14 @@ final class StatefulClients implements AutoCloseable {
     }
 
     /** Stops the clients, and throws the error of any. */
-    void finish() {
+    public void finish() {
         awaitProgress();
         pace.stop();
         clients.values().forEach(client -> Waits.get(client.end()));
     }
 
     /** After {@link #finish}: the node has all committed numbers, and each group continues after its last one. */
-    void assertStored() {
+    public void assertStored() {
         List<ConsumerRecord<Integer, Integer>> records = new ArrayList<>();
         int committed = clients.get(TRANSACTIONS).count().get();
         try (KafkaConsumer<Integer, Integer> reader = consumer(Map.of());
@@ -234,7 +234,7 @@ final class StatefulClients implements AutoCloseable {
     }
 
     private static NewTopic topic(String name) {
-        return new NewTopic(name, 1, (short) 1);
+        return new NewTopic(name, Optional.of(1), Optional.empty());
     }
 
     private KafkaProducer<Integer, Integer> producer(Map<String, Object> own) {
@@ -251,7 +251,7 @@ final class StatefulClients implements AutoCloseable {
 
     private Map<String, Object> settings(Map<String, Object> own) {
         Map<String, Object> settings = new HashMap<>(own);
-        settings.put("bootstrap.servers", node.bootstrap());
+        settings.putAll(connection);
         return settings;
     }
 
