@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -21,8 +22,8 @@ import org.apache.kafka.raft.KRaftConfigs;
 
 /**
  * Turns an operator's edit of one listener into new values of {@code listeners}, {@code advertised.listeners},
- * {@code listener.security.protocol.map} and the listener's own keys. Starts from the values in effect. Owned by the
- * thread that runs the command.
+ * {@code listener.security.protocol.map} and the listener's own keys. Starts from the stored lists, even if
+ * they are not in effect, so that it drops no listener. Owned by the thread that runs the command.
  */
 public final class ListenerEdit {
     private static final Pattern NAME = Pattern.compile("[A-Z0-9_-]+");
@@ -42,13 +43,30 @@ public final class ListenerEdit {
      */
     public ListenerEdit(CurrentSettings current, String name) {
         this.current = current;
-        this.now = ListenerSettings.of(current.now());
+        Map<String, String> unapplied = unappliedLists(current);
+        this.now = ListenerSettings.of(current.now()).withLists(unapplied);
         this.name = name.toUpperCase(Locale.ROOT);
         this.edit = new ConfigEdit(current, Scope.NODE);
+        unapplied.forEach(edit::set); // the node validates a change against the values in effect
         if (!NAME.matcher(this.name).matches()) {
             throw new IllegalArgumentException(
                     "listener=" + name + " must be a name of letters, digits, _ and -, for example EXTERNAL");
         }
+    }
+
+    /** Returns the stored lists that are not in effect. */
+    private static Map<String, String> unappliedLists(CurrentSettings current) {
+        Map<String, Object> inEffect = current.now().values().originals();
+        Map<String, String> lists = new TreeMap<>(current.ofNode());
+        lists.keySet()
+                .retainAll(Set.of(
+                        SocketServerConfigs.LISTENERS_CONFIG,
+                        SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG,
+                        PROTOCOLS));
+        lists.entrySet()
+                .removeIf(list -> list.getValue().equals(inEffect.get(list.getKey()))
+                        || (list.getValue().contains("${") && current.now().isProvided(list.getKey())));
+        return lists;
     }
 
     /**

@@ -4,10 +4,12 @@ import io.gregor.internal.node.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.network.SocketServerConfigs;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 
@@ -38,6 +40,34 @@ record ListenerSettings(
                 advertised == null ? List.of() : advertised,
                 protocols,
                 values.controllerListenerNames());
+    }
+
+    /** Returns the settings in effect, with these lists in place of theirs. */
+    ListenerSettings withLists(Map<String, String> lists) {
+        SortedMap<String, String> mapped = new TreeMap<>();
+        for (String entry : entries(lists, SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG, List.of())) {
+            int colon = entry.indexOf(':');
+            if (colon > 0) {
+                mapped.put(
+                        entry.substring(0, colon).strip().toUpperCase(Locale.ROOT),
+                        entry.substring(colon + 1).strip());
+            }
+        }
+        return new ListenerSettings(
+                entries(lists, SocketServerConfigs.LISTENERS_CONFIG, listeners),
+                entries(lists, SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG, advertised),
+                mapped.isEmpty() ? protocols : mapped,
+                controllers);
+    }
+
+    private static List<String> entries(Map<String, String> lists, String key, List<String> otherwise) {
+        String list = lists.get(key);
+        return list == null
+                ? otherwise
+                : Stream.of(list.split(","))
+                        .map(String::strip)
+                        .filter(entry -> !entry.isEmpty())
+                        .toList();
     }
 
     boolean isAdvertisedAsBound() {

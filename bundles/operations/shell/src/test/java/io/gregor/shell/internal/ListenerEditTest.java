@@ -228,6 +228,30 @@ class ListenerEditTest {
                         Map.entry("listener.name.plaintext.shop.a", "2"));
     }
 
+    @Test
+    void editsTheStoredListsEvenIfTheyAreNotInEffect() {
+        String stored = BOTH + ",TLS://127.0.0.1:9094";
+        dynamic.putAll(Map.of(LISTENERS, stored, PROTOCOLS, MAPPED + ",TLS:SSL"));
+        CurrentSettings unapplied = new CurrentSettings(
+                FakeNodeConfig.of(file), FakeNodeConfig.of(file), dynamic, Map.of(), PluginKeys.NONE);
+
+        assertThat(new ListenerEdit(unapplied, "WEB")
+                        .add("127.0.0.1:9095", Optional.of("SSL"), Optional.empty(), Map.of())
+                        .values())
+                .containsOnly(
+                        Map.entry(LISTENERS, stored + ",WEB://127.0.0.1:9095"),
+                        Map.entry(PROTOCOLS, MAPPED + ",TLS:SSL,WEB:SSL"));
+        assertThat(new ListenerEdit(unapplied, "TLS")
+                        .change(Map.of("port", "9194"))
+                        .values())
+                .containsOnly(
+                        Map.entry(LISTENERS, BOTH + ",TLS://127.0.0.1:9194"),
+                        Map.entry(PROTOCOLS, MAPPED + ",TLS:SSL"));
+        assertThat(new ListenerEdit(unapplied, "TLS").remove().values())
+                .containsEntry(LISTENERS, null)
+                .containsEntry(PROTOCOLS, null);
+    }
+
     private ListenerEdit edit(String name) {
         Map<String, String> all = new HashMap<>(file);
         all.putAll(dynamic);
