@@ -7,6 +7,7 @@ import io.gregor.itest.GregorProcess;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node starts with stored values that are invalid or would cut it off from its controller, and can delete them. A
- * listener whose stored security cannot be set up serves nobody.
+ * listener whose stored settings cannot be set up serves nobody, and takes no other listener with it.
  */
 class StoredValuesNeverStopAStartIT {
     private static final List<String> INVALID = List.of(
@@ -78,6 +79,36 @@ class StoredValuesNeverStopAStartIT {
             await().atMost(GregorProcess.READY_LIMIT)
                     .until(() -> RawClient.responds(tokenPort) && RawClient.responds(tlsPort));
         }
+    }
+
+    @Test
+    void onlyTheListenerThatCannotOpenWaitsUntilItsCauseIsGone() throws Exception {
+        int takenPort = GregorProcess.freePort();
+        int addedPort = GregorProcess.freePort();
+        try (GregorProcess node = start()) {
+            succeed(node, "listener:add TAKEN 127.0.0.1:" + takenPort + " --protocol PLAINTEXT");
+            succeed(node, "listener:remove TOKEN");
+            node.stop();
+
+            try (ServerSocket other = new ServerSocket(takenPort, 1, InetAddress.getLoopbackAddress())) {
+                node.restart();
+
+                assertThat(RawClient.responds(tokenPort)).isFalse();
+                assertThat(node.shell("node:status").output())
+                        .containsPattern("listener=TAKEN is waiting: .*in use.* port " + other.getLocalPort());
+                assertThat(node.consoleText()).contains("broker at").doesNotContainPattern("broker at.*TAKEN");
+                succeed(node, "listener:add ADDED 127.0.0.1:" + addedPort + " --protocol PLAINTEXT");
+            }
+
+            await().atMost(GregorProcess.READY_LIMIT).until(() -> RawClient.responds(takenPort));
+            assertThat(List.of(addedPort, tlsPort)).allMatch(RawClient::responds);
+            assertThat(node.shell("node:status").output()).doesNotContain("waiting");
+        }
+    }
+
+    private static void succeed(GregorProcess node, String command) {
+        GregorProcess.Finished finished = node.shell(command);
+        assertThat(finished.status()).as(finished.output()).isZero();
     }
 
     private GregorProcess start() {

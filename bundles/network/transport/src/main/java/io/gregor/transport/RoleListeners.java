@@ -93,7 +93,6 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     private volatile boolean areAllStarted;
     private volatile boolean isReady;
     private volatile boolean arePluginsStarted;
-    private volatile boolean hasDynamicValues;
     private volatile @Nullable MetadataSubscription addressRates;
 
     /** The configuration of the component. */
@@ -123,10 +122,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         this.published = new PublishedListeners(handover, role);
         this.socketServer = new SocketServer(role, inherited.orElse(config), faults, metrics, security, published);
         this.transport = socketServer.transport().publishingTo(handover.events());
-        this.dynamic = socketServer.settings(inherited, () -> {
-            hasDynamicValues = true;
-            advance(false);
-        });
+        this.dynamic = socketServer.settings(inherited, () -> advance(false));
     }
 
     @Activate
@@ -381,13 +377,13 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         EngineThread.run(classes.loader(), () -> {
             socketServer.prepare(areAllStarted && arePluginsStarted);
             socketServer.renew();
-            if (!arePluginsStarted || transport.intake().current() == null) {
+            if (!arePluginsStarted || !dynamic.isKnown() || transport.intake().current() == null) {
                 return;
             }
             if (socketServer.isPrepared() && !wasPrepared.getAndSet(true)) {
                 registrations.add(ListenersPrepared.class, new ListenersPrepared() {});
             }
-            if (isReady && hasDynamicValues && socketServer.open()) {
+            if (isReady && socketServer.open()) {
                 registerOpen();
             }
         });

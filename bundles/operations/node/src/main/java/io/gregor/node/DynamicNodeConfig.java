@@ -9,13 +9,18 @@ import io.gregor.internal.handover.Slot;
 import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.resident.node.LiveConfigState;
+import io.gregor.internal.transport.TransportView;
 import io.gregor.node.internal.change.LiveConfigService;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.start.AwaitedPluginClasses;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.metadata.PublisherInstallation;
 import io.gregor.shared.services.ServiceRegistrations;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.MetricName;
@@ -51,6 +56,9 @@ public final class DynamicNodeConfig {
     private final MetricName failedCount;
     private final Map<MetadataFeed, PublisherInstallation> publishers = new ConcurrentHashMap<>();
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<TransportView> transports = List.of();
+
     /** Starts with the static configuration. */
     @Activate
     public DynamicNodeConfig(
@@ -71,7 +79,11 @@ public final class DynamicNodeConfig {
         this.failedCount = metrics.metricName(
                 "failed-config-count", "gregor-node", "Stored settings that this node should apply, and cannot.");
         metrics.addMetric(failedCount, (Gauge<Integer>)
-                (ignored, nowMs) -> live.failedKeys().size());
+                (ignored, nowMs) -> live.failedKeys().size() + waitingListeners());
+    }
+
+    private int waitingListeners() {
+        return transports.stream().mapToInt(one -> Waiting.names(one).size()).sum();
     }
 
     /** Runs after the bind methods, so the services know the existing parts before their first call. */
@@ -105,13 +117,21 @@ public final class DynamicNodeConfig {
     void unbindClasses(PluginClasses gone) {}
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void bindPart(NodeReconfigurable part) {
-        live.add(part);
+    void bindPart(NodeReconfigurable part, Map<String, Object> properties) {
+        live.add(part, properties.get(Role.PROPERTY) instanceof String role ? Role.of(role) : null);
     }
 
     void unbindPart(NodeReconfigurable part) {
         live.remove(part);
     }
+
+    /** A listener that has waited for a plugin of the start is advertised by the time the node is ready. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindPlugins(PluginsStarted latch) {
+        live.retryListeners();
+    }
+
+    void unbindPlugins(PluginsStarted latch) {}
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindChannels(ControllerChannels channels) {

@@ -1,5 +1,6 @@
 package io.gregor.node;
 
+import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
@@ -8,7 +9,9 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.GuardrailWait;
 import io.gregor.internal.resident.node.ReadinessState;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.internal.transport.TransportView;
 import io.gregor.node.internal.start.OwnReplicas;
+import io.gregor.shared.listener.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -58,6 +61,12 @@ public final class NodeReadiness implements Readiness {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable GuardrailWait guardrails;
 
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable TransportView transport;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LiveConfig live;
+
     /** Called by Declarative Services. */
     @Activate
     public NodeReadiness(BundleContext context, @Reference Handover handover, @Reference NodeConfig config) {
@@ -96,6 +105,9 @@ public final class NodeReadiness implements Readiness {
         if (image.isEmpty()) {
             return new State(Phase.STARTING, "waiting for the metadata of the controller quorum");
         }
+        if (isInterBrokerWaiting()) {
+            return new State(Phase.STARTING, "the inter-broker listener cannot open");
+        }
         for (Role role : config.roles()) {
             if (open.stream().noneMatch(service -> role.property()
                     .equals(service.getKey().get(Role.PROPERTY)))) {
@@ -109,6 +121,14 @@ public final class NodeReadiness implements Readiness {
     public void withdraw(String who) {
         isDraining = true;
         LOGGER.info("the node drains: user={}", who);
+    }
+
+    private boolean isInterBrokerWaiting() {
+        TransportView listeners = transport;
+        LiveConfig dynamic = live;
+        NodeConfig now = dynamic == null ? config : dynamic.current();
+        return listeners != null
+                && Waiting.names(listeners).contains(now.interBrokerListener().value());
     }
 
     private State ofBroker(MetadataImage image) {

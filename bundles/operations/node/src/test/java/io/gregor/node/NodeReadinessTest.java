@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.transport.ListenersOpen;
+import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.Handovers;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,6 +54,24 @@ class NodeReadinessTest {
         open(Role.CONTROLLER);
 
         assertThat(readiness.state().text()).isEqualTo("starting: the broker takes no requests yet");
+    }
+
+    @Test
+    void onlyAWaitingInterBrokerListenerEndsTheReadiness() {
+        registered();
+        readiness.transport = withWaiting("EXTERNAL");
+        assertThat(readiness.state().isReady()).isTrue();
+
+        readiness.transport = withWaiting("PLAINTEXT");
+        assertThat(readiness.state().text()).isEqualTo("starting: the inter-broker listener cannot open");
+    }
+
+    private static TransportView withWaiting(String listener) {
+        return (TransportView) Proxy.newProxyInstance(
+                TransportView.class.getClassLoader(),
+                new Class<?>[] {TransportView.class},
+                (view, method, arguments) ->
+                        List.of(new TransportView.ListenerRow(listener, "SSL", "", 9094, Waiting.STATE, 0, 0)));
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Readiness.State;
 import io.gregor.internal.plugin.GuardrailWait;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.IgnoredGuards;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,9 @@ public final class StatusCommands implements CommandSet {
     private static final Duration STEP = Duration.ofMillis(200);
 
     private final Readiness readiness;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<TransportView> transports = List.of();
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable QuorumMember member;
@@ -89,8 +95,11 @@ public final class StatusCommands implements CommandSet {
 
     /** The state comes last, and {@code ready} stands alone there: {@code gregor status} of release 0.2 reads that line. */
     private Details details(State state) {
-        List<String> warnings =
-                state.isReady() ? warnings().stream().map(Printable::of).toList() : List.of();
+        List<String> warnings = Stream.concat(
+                        transports.stream().flatMap(one -> Waiting.problems(one).stream()),
+                        state.isReady() ? warnings().stream() : Stream.empty())
+                .map(Printable::of)
+                .toList();
         Optional<String> obstacle = Optional.ofNullable(member)
                 .filter(known -> state.phase() == Phase.STARTING)
                 .flatMap(QuorumMember::obstacle)

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in for stored security that cannot be set up yet, and closes each new connection. Keeping the previous security
- * could admit clients that the stored one rejects. {@link ListenerSecurityRenewal} ends the wait. Immutable.
+ * could admit clients that the stored one rejects. The next attempt or {@link ListenerSecurityRenewal}
+ * ends the wait. Immutable.
  */
 final class AwaitedSecurity {
     private static final String WAITING = "the listener waits for its stored security";
@@ -28,14 +29,15 @@ final class AwaitedSecurity {
 
     private AwaitedSecurity() {}
 
+    /** Tells by the empty name, which no service has, because the parts may be those of a previous version. */
     static boolean isUsedBy(Listener.Setup setup) {
         ListenerChannels channels = setup.channels();
-        return channels != null && PARTS.areSame(channels.parts());
+        return channels != null && channels.parts().authenticatorName().isEmpty();
     }
 
     /**
-     * Whether a listener waits if its stored setup fails. Otherwise the values are not applied: a new listener is not
-     * added, and an existing one keeps security of the same kind.
+     * Whether a listener of either role waits if its stored setup fails: it needs a plugin, or has security of another
+     * kind. {@link WaitingRules} has the further cases of a broker.
      *
      * @param before null for a new listener
      */

@@ -7,8 +7,8 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.InterBrokerKeys;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.metadata.GregorNodes;
-import io.gregor.shared.secrets.SecretValues;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.listener.ListenerPlan.Assignment;
@@ -16,7 +16,10 @@ import io.gregor.transport.internal.listener.ListenerPlan.Existing;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.ListenerSettings;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
@@ -28,15 +31,12 @@ import org.apache.kafka.network.SocketServerConfigs;
 import org.apache.kafka.raft.KRaftConfigs;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Adds, removes and changes the listeners of a running role: addresses, protocols, advertised endpoints and
  * security settings. Immutable; called on the reconfiguration thread.
  */
 final class DynamicListenerConfig implements NodeReconfigurable {
-    private static final Logger LOGGER = LoggerFactory.getLogger(DynamicListenerConfig.class);
     private static final Set<String> KEYS = Set.of(
             SocketServerConfigs.LISTENERS_CONFIG,
             SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG,
@@ -65,9 +65,15 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                         .isPresent();
     }
 
-    /** Setting such a key recreates the channel layer and the authenticator, which reloads key stores and keytabs. */
+    /**
+     * Setting a listener's key recreates the channel layer and the authenticator, which reloads key stores and keytabs.
+     * Setting {@code listeners} tries to open those that wait.
+     */
     @Override
     public boolean isReloadable(String key) {
+        if (key.equals(SocketServerConfigs.LISTENERS_CONFIG)) {
+            return !socketServer.waiting().isEmpty();
+        }
         return ListenerKey.of(key)
                 .filter(own -> isForConnections(own.setting()))
                 .isPresent();
@@ -98,18 +104,23 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                             : GregorNodes.otherBrokers(metadata.currentImage().cluster()));
         }
         LockOutRules.checkSecurity(socketServer.role(), change);
+        WaitingRules rules = new WaitingRules(socketServer.role(), change, socketServer.waiting());
+        Map<Endpoint, String> unreadable = new LinkedHashMap<>();
+        Map<Endpoint, ListenerSettings> settings = settings(rules, unreadable);
         ListenerPlan plan = ListenerPlan.of(
                 socketServer.live().stream()
                         .map(listener -> new Existing(
                                 listener.setup().configured(),
                                 listener.setup().acceptor().port().address()))
                         .toList(),
-                after.listeners(socketServer.role()));
+                List.copyOf(settings.keySet()));
         PreparedListeners prepared = new PreparedListeners(socketServer, transport, after, plan);
+        unreadable.forEach(prepared::waits);
         try {
             for (Assignment assignment : plan.assignments()) {
-                prepare(prepared, assignment, change);
+                prepare(prepared, assignment, Objects.requireNonNull(settings.get(assignment.endpoint())), rules);
             }
+            prepared.causeOf(after.interBrokerListener()).ifPresent(rules::refuseNewInterBroker);
         } catch (RuntimeException refused) {
             prepared.undo();
             throw refused;
@@ -117,19 +128,48 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         return prepared;
     }
 
-    private void prepare(PreparedListeners prepared, Assignment assignment, ConfigChange change) {
-        Endpoint endpoint = assignment.endpoint();
-        Acceptor acceptor = assignment.socketOf().map(prepared::acceptorOf).orElseGet(() -> bind(prepared, endpoint));
-        ListenerSettings settings = ListenerSettings.of(endpoint, change.after().values());
-        prepared.existing(endpoint.listener())
-                .ifPresentOrElse(
-                        existing -> prepareChanged(
-                                prepared, existing, new Listener.Setup(endpoint, settings, null, acceptor), change),
-                        () -> prepareNew(prepared, new Listener.Setup(endpoint, settings, null, acceptor), change));
+    /** Reads the settings of the listeners. One that names a missing class, for example, waits without a port. */
+    private Map<Endpoint, ListenerSettings> settings(WaitingRules rules, Map<Endpoint, String> unreadable) {
+        NodeConfig after = rules.change().after();
+        Map<Endpoint, ListenerSettings> settings = new LinkedHashMap<>();
+        for (Endpoint endpoint : after.listeners(socketServer.role())) {
+            try {
+                settings.put(endpoint, ListenerSettings.of(endpoint, after.values()));
+            } catch (RuntimeException | LinkageError fault) {
+                if (!rules.toleratesSecurity(endpoint)) {
+                    throw fault;
+                }
+                unreadable.put(endpoint, rules.cause(endpoint, fault));
+            }
+        }
+        return settings;
     }
 
-    private void prepareNew(PreparedListeners prepared, Listener.Setup setup, ConfigChange change) {
-        ListenerChannels channels = channels(null, setup, change);
+    private void prepare(
+            PreparedListeners prepared, Assignment assignment, ListenerSettings settings, WaitingRules rules) {
+        Endpoint endpoint = assignment.endpoint();
+        Acceptor acceptor;
+        try {
+            acceptor = assignment.socketOf().map(prepared::acceptorOf).orElseGet(() -> bind(prepared, endpoint));
+        } catch (CannotBindException e) {
+            if (!rules.toleratesAddress(endpoint)) {
+                throw new ConfigException(e.getMessage());
+            }
+            if (!rules.change().isReplay() && !rules.toleratesSecurity(endpoint)) {
+                channels(endpoint, settings).retire(); // proposed security is checked without a port too
+            }
+            prepared.waits(endpoint, String.valueOf(e.getMessage()));
+            return;
+        }
+        Listener.Setup setup = new Listener.Setup(endpoint, settings, null, acceptor);
+        prepared.existing(endpoint.listener())
+                .ifPresentOrElse(
+                        existing -> prepareChanged(prepared, existing, setup, rules),
+                        () -> prepareNew(prepared, setup, rules));
+    }
+
+    private void prepareNew(PreparedListeners prepared, Listener.Setup setup, WaitingRules rules) {
+        ListenerChannels channels = channels(prepared, null, setup, rules);
         int networkThreads = setup.settings().networkThreads();
         prepared.add(
                 setup.with(channels), socketServer.isOpen() ? processors(setup, channels, networkThreads) : List.of());
@@ -137,7 +177,8 @@ final class DynamicListenerConfig implements NodeReconfigurable {
 
     /** Keeps the number of processors, which {@link DynamicNetworkThreads} changes. */
     private void prepareChanged(
-            PreparedListeners prepared, Listener existing, Listener.Setup setup, ConfigChange change) {
+            PreparedListeners prepared, Listener existing, Listener.Setup setup, WaitingRules rules) {
+        ConfigChange change = rules.change();
         Listener.Setup before = existing.setup();
         boolean isOtherSecurity =
                 before.configured().securityProtocol() != setup.configured().securityProtocol()
@@ -146,12 +187,13 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                                         || SecurityDefaults.isInherited(setup.configured(), key, change.after()));
         ListenerName name = setup.settings().security().listener();
         boolean isSame = !isOtherSecurity
+                && !AwaitedSecurity.isUsedBy(before)
                 && name.equals(change.before().interBrokerListener())
                         == name.equals(change.after().interBrokerListener())
                 && change.keys().stream().noneMatch(key -> affectsNewConnections(setup.configured(), key));
         int networkThreads = before.settings().networkThreads();
         ListenerSettings kept = (isSame ? before.settings() : setup.settings()).withNetworkThreads(networkThreads);
-        ListenerChannels channels = isSame ? null : channels(before, setup, change);
+        ListenerChannels channels = isSame ? null : channels(prepared, before, setup, rules);
         boolean isDrained = socketServer.isOpen() && setup.settings().isDrainedOnChange() && isOtherSecurity;
         prepared.change(
                 existing,
@@ -170,40 +212,37 @@ final class DynamicListenerConfig implements NodeReconfigurable {
     }
 
     private Acceptor bind(PreparedListeners prepared, Endpoint endpoint) {
-        try {
-            Acceptor acceptor = Acceptor.bind(transport, endpoint, prepared.leavingPorts());
-            prepared.bound(acceptor);
-            return acceptor;
-        } catch (CannotBindException e) {
-            throw new ConfigException(e.getMessage());
-        }
+        Acceptor acceptor = Acceptor.bind(transport, endpoint, prepared.leavingPorts());
+        prepared.bound(acceptor);
+        return acceptor;
     }
 
-    private ListenerChannels channels(Listener.@Nullable Setup before, Listener.Setup setup, ConfigChange change) {
-        try {
-            return LoginProblems.checked(before, channels(setup), change.isReplay(), socketServer.isOpen());
-        } catch (RuntimeException | LinkageError fault) {
-            if (!change.isReplay() || !AwaitedSecurity.isNeeded(before, setup)) {
-                throw fault;
+    /** Returns the listener's new channels or, if it has to wait, channels that close each connection. */
+    private ListenerChannels channels(
+            PreparedListeners prepared, Listener.@Nullable Setup before, Listener.Setup setup, WaitingRules rules) {
+        Endpoint endpoint = setup.configured();
+        boolean isReplay = rules.change().isReplay();
+        String cause = Waiting.markIn(setup.settings().security().settings()).orElse(null);
+        if (cause == null) {
+            try {
+                return LoginProblems.checked(
+                        before, channels(endpoint, setup.settings()), isReplay, socketServer.isOpen());
+            } catch (RuntimeException | LinkageError fault) {
+                if (!rules.toleratesSecurity(endpoint) && !(isReplay && AwaitedSecurity.isNeeded(before, setup))) {
+                    throw fault;
+                }
+                cause = rules.cause(endpoint, fault);
             }
-            LOGGER.warn(
-                    "listener closes new connections until its stored security can be set up: listener={} reason={}",
-                    setup.configured().listener(),
-                    SecretValues.of(change.after())
-                            .hiddenIn(
-                                    fault instanceof ConfigException
-                                            ? String.valueOf(fault.getMessage())
-                                            : fault.toString()));
-            return socketServer.factory().channels(setup.configured(), setup.settings(), AwaitedSecurity.PARTS);
         }
+        prepared.waits(endpoint, cause);
+        return socketServer.factory().channels(endpoint, setup.settings(), AwaitedSecurity.PARTS);
     }
 
-    private ListenerChannels channels(Listener.Setup setup) {
+    private ListenerChannels channels(Endpoint configured, ListenerSettings settings) {
         ListenerFactory factory = socketServer.factory();
-        Endpoint configured = setup.configured();
         try {
-            return factory.channels(configured, setup.settings())
-                    .orElseThrow(() -> new ConfigException(factory.missing(configured, setup.settings())));
+            return factory.channels(configured, settings)
+                    .orElseThrow(() -> new ConfigException(factory.missing(configured, settings)));
         } catch (ConfigException e) {
             throw e;
         } catch (KafkaException e) {

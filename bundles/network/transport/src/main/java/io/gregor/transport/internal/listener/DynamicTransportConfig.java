@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class DynamicTransportConfig implements NodeReconfigurable {
     private final List<NodeReconfigurable> parts;
     private final Optional<NodeConfig> inherited;
-    private final Runnable whenKnown;
+    private final Runnable onChange;
     private volatile @Nullable NodeConfig changed;
+    private volatile boolean isKnown;
 
     /** The parts are committed in this order. Only the first may fail then; the others refuse in {@code prepare}. */
-    DynamicTransportConfig(List<NodeReconfigurable> parts, Optional<NodeConfig> inherited, Runnable whenKnown) {
+    DynamicTransportConfig(List<NodeReconfigurable> parts, Optional<NodeConfig> inherited, Runnable onChange) {
         this.inherited = inherited;
         this.parts = List.copyOf(parts);
-        this.whenKnown = whenKnown;
+        this.onChange = onChange;
     }
 
     /** Does work while no change is committed. It gets the values in effect, unless they are those of the node's start. */
@@ -51,7 +52,13 @@ public final class DynamicTransportConfig implements NodeReconfigurable {
 
     @Override
     public void known(NodeConfig now) {
-        whenKnown.run();
+        isKnown = true;
+        onChange.run();
+    }
+
+    /** Whether the parts have the dynamic values that the node knows. A broker's then have the stored ones. Any thread. */
+    public boolean isKnown() {
+        return isKnown;
     }
 
     @Override
@@ -73,7 +80,11 @@ public final class DynamicTransportConfig implements NodeReconfigurable {
         return new PreparedChange() {
             @Override
             public CompletableFuture<String> commit() {
-                return betweenChanges(before -> all.commit());
+                CompletableFuture<String> report = betweenChanges(before -> all.commit());
+                if (isKnown) {
+                    onChange.run();
+                }
+                return report;
             }
 
             @Override

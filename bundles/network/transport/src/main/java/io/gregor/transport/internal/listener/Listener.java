@@ -3,6 +3,7 @@ package io.gregor.transport.internal.listener;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.TransportState;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.transport.internal.connection.ConnectionHandover;
 import io.gregor.transport.internal.connection.ListenerDrain;
 import io.gregor.transport.internal.connection.Processor;
@@ -366,6 +367,6 @@ final class Listener {
 
     /** The state as the shell shows it. */
     String stateWord() {
-        return isOpen() && AwaitedSecurity.isUsedBy(setup) ? "waiting" : state.word;
+        return isLive() && AwaitedSecurity.isUsedBy(setup) ? Waiting.STATE : state.word;
     }
 }

@@ -86,7 +86,7 @@ public final class ListenerHandover {
             throws IOException {
         for (Endpoint endpoint : left.config().listeners(role)) {
             TransportState.Listener port = left.listeners().get(endpoint.listener());
-            if (port != null) { // else the node has drained it
+            if (port != null) { // else it waits for its port, or the node has drained it
                 Listener listener = factory.inherit(endpoint, left.config(), port);
                 ProcessorRoundRobin processors = new ProcessorRoundRobin();
                 built.put(listener, processors);

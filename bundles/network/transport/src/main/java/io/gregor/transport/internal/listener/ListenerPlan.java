@@ -14,10 +14,9 @@ import org.apache.kafka.common.Endpoint;
  * listeners that swap addresses swap sockets.
  *
  * @param assignments the listeners of the changed configuration, in its order
- * @param removed the names of the removed listeners
  * @param leaving the names of the listeners whose sockets are no longer needed
  */
-record ListenerPlan(List<Assignment> assignments, List<String> removed, List<String> leaving) {
+record ListenerPlan(List<Assignment> assignments, List<String> leaving) {
     /**
      * A listener and its socket. Immutable.
      *
@@ -64,11 +63,6 @@ record ListenerPlan(List<Assignment> assignments, List<String> removed, List<Str
             socketOf.ifPresent(free::remove);
             assignments.add(new Assignment(endpoint, socketOf));
         }
-        List<String> names = next.stream().map(Endpoint::listener).toList();
-        List<String> removed = now.stream()
-                .map(existing -> existing.configured().listener())
-                .filter(name -> !names.contains(name))
-                .toList();
-        return new ListenerPlan(List.copyOf(assignments), removed, List.copyOf(free.keySet()));
+        return new ListenerPlan(List.copyOf(assignments), List.copyOf(free.keySet()));
     }
 }

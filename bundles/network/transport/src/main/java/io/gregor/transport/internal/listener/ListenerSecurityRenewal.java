@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.listener;
 
+import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.secrets.SecretValues;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecurityParts;
@@ -34,6 +35,9 @@ final class ListenerSecurityRenewal {
         if (before == null || parts == null || !listener.isLive() || parts.areSame(before.parts())) {
             return true;
         }
+        if (Waiting.markIn(setup.settings().security().settings()).isPresent()) {
+            return true; // its settings are older than the stored ones
+        }
         try {
             ListenerChannels next = factory.channels(setup.configured(), setup.settings(), parts);
             boolean isDone = listener.renew(setup, setup.settings(), next);
@@ -44,6 +48,9 @@ final class ListenerSecurityRenewal {
             }
             return isDone;
         } catch (RuntimeException | LinkageError fault) {
+            if (AwaitedSecurity.isUsedBy(setup)) {
+                return true; // the next attempt to open it reports the cause
+            }
             SecretValues secrets = SecretValues.of(setup.settings().security().settings(), key -> false);
             LOGGER.error(
                     "listener keeps its previous security services: listener={}",

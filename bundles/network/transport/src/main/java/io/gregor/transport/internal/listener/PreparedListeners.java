@@ -2,7 +2,6 @@ package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.Role;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.QuotaSettings;
@@ -39,6 +38,7 @@ final class PreparedListeners implements PreparedChange {
     private final ListenerPlan plan;
     private final List<Acceptor> bound = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
+    private final Map<Endpoint, String> causes = new LinkedHashMap<>();
 
     /**
      * The change of one listener. Immutable.
@@ -95,10 +95,28 @@ final class PreparedListeners implements PreparedChange {
      * listens at once: clients learn its address before the commit opens the listener.
      */
     void bound(Acceptor acceptor) {
-        bound.add(acceptor);
-        if (socketServer.isOpen()) {
-            acceptor.port().listen();
+        try {
+            if (socketServer.isOpen()) {
+                acceptor.port().listen();
+            }
+        } catch (CannotBindException taken) {
+            acceptor.close();
+            throw taken;
         }
+        bound.add(acceptor);
+    }
+
+    /** Records a listener that cannot open. Unless it is also changed or added, it has no port after the commit. */
+    void waits(Endpoint configured, String cause) {
+        causes.put(configured, cause);
+    }
+
+    /** Returns why this listener would wait after the commit; empty if it would not. */
+    Optional<String> causeOf(ListenerName name) {
+        return causes.entrySet().stream()
+                .filter(one -> one.getKey().listener().equals(name.value()))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     /** Records a changed listener. Any processors given replace its current ones, which drain. */
@@ -113,19 +131,19 @@ final class PreparedListeners implements PreparedChange {
 
     @Override
     public CompletableFuture<String> commit() {
-        Role role = socketServer.role();
+        WaitingListeners waiting = new WaitingListeners(causes);
+        List<Endpoint> endpoints = changes.stream().map(Change::endpoint).toList();
         try {
-            socketServer.announce(
-                    BoundPorts.of(changes.stream().map(Change::endpoint).toList(), config.advertisedListeners(role)));
+            socketServer.announce(BoundPorts.of(endpoints, waiting.advertised(config, socketServer.role())));
         } catch (RuntimeException refused) {
             undo();
             throw refused;
         }
         List<Acceptor> leaving = plan.leaving().stream().map(this::acceptorOf).toList();
-        List<Listener> removed = plan.removed().stream()
-                .map(name -> Objects.requireNonNull(now.get(name), name))
+        List<Listener> removed = now.values().stream()
+                .filter(listener -> changes.stream().noneMatch(change -> listener.equals(change.existing())))
                 .toList();
-        List<CompletableFuture<String>> draining = apply();
+        List<CompletableFuture<String>> draining = apply(waiting);
         end(leaving, removed);
         draining.addAll(drain(removed));
         return CompletableFuture.allOf(draining.toArray(new CompletableFuture<?>[0]))
@@ -133,14 +151,14 @@ final class PreparedListeners implements PreparedChange {
                         done -> draining.stream().map(CompletableFuture::join).collect(Collectors.joining(" ")));
     }
 
-    private List<CompletableFuture<String>> apply() {
+    private List<CompletableFuture<String>> apply(WaitingListeners waiting) {
         List<CompletableFuture<String>> draining = new ArrayList<>();
         Map<Listener, Change> next = new LinkedHashMap<>();
         for (Change change : changes) {
             Listener existing = change.existing();
             next.put(existing == null ? made(change.setup()) : existing, change);
         }
-        socketServer.replace(List.copyOf(next.keySet()), config);
+        socketServer.replace(List.copyOf(next.keySet()), waiting, config);
         next.forEach((listener, change) -> {
             if (change.existing() == null) {
                 socketServer.openNew(listener, change.made());

@@ -20,6 +20,7 @@ final class RoleDrain implements ListenersDrain {
 
     @Override
     public CompletableFuture<String> drain() {
+        socketServer.drained();
         List<Listener> listeners = socketServer.live();
         listeners.forEach(listener -> listener.setup().acceptor().finish());
         return PreparedChanges.joinReports(listeners.stream().map(this::drain).toList(), "\n");

@@ -56,6 +56,8 @@ public final class SocketServer {
     private volatile NodeConfig config;
     private volatile @Nullable ListenerFactory factory;
     private volatile List<Listener> listeners = List.of();
+    private volatile WaitingListeners waiting = WaitingListeners.NONE;
+    private volatile boolean isDrained;
     private volatile BoundPorts shown = new BoundPorts(List.of(), List.of());
 
     /** Creates the server without binding a port. */
@@ -74,8 +76,8 @@ public final class SocketServer {
         this.transport = new TransportContext(role, config, faults, metrics);
     }
 
-    /** The settings that can change. Runs {@code whenKnown} once they have the dynamic values that the node knows. */
-    public DynamicTransportConfig settings(Optional<NodeConfig> inherited, Runnable whenKnown) {
+    /** The settings that can change. Runs {@code onChange} when they become known, and after each later change. */
+    public DynamicTransportConfig settings(Optional<NodeConfig> inherited, Runnable onChange) {
         return new DynamicTransportConfig(
                 List.of(
                         new DynamicListenerConfig(this, transport),
@@ -83,7 +85,7 @@ public final class SocketServer {
                         new DynamicSocketConfig(transport, this::ports),
                         new DynamicConnectionLimits(this, transport)),
                 inherited,
-                whenKnown);
+                onChange);
     }
 
     /** What all listeners of the role share. */
@@ -130,12 +132,13 @@ public final class SocketServer {
     void adopt(ListenerFactory maker, List<Listener> open) {
         factory = maker;
         listeners = List.copyOf(open);
+        waiting = WaitingListeners.inherited(config.listeners(role), open);
         phase.set(Phase.OPEN);
     }
 
     /** Publishes the ports to the node. */
     public void show() {
-        shown = BoundPorts.of(listeners.stream().map(Listener::endpoint).toList(), config.advertisedListeners(role));
+        shown = BoundPorts.of(listeners.stream().map(Listener::endpoint).toList(), waiting.advertised(config, role));
         announcement.show(shown);
     }
 
@@ -199,9 +202,15 @@ public final class SocketServer {
                                 live(), one -> ListenerClasses.prepare(one, currentFactory, next)));
     }
 
-    /** Whether the ports are bound and wait only for {@link #open}. */
+    /**
+     * Whether the ports are bound and wait only for {@link #open}. A broker whose inter-broker listener waits is not
+     * prepared and so stays fenced: as a leader, it would have no followers.
+     */
     public boolean isPrepared() {
         return phase.get() == Phase.BOUND
+                && (role == Role.CONTROLLER
+                        || WaitingListeners.isServed(
+                                config.interBrokerListener().value(), live()))
                 && listeners.stream().allMatch(listener -> listener.setup().channels() != null);
     }
 
@@ -226,7 +235,7 @@ public final class SocketServer {
     }
 
     public TransportView view() {
-        return new SocketServerView(transport, () -> listeners);
+        return new SocketServerView(transport, () -> listeners, this::waiting);
     }
 
     /** Drains all listeners before the node stops. */
@@ -262,6 +271,15 @@ public final class SocketServer {
         return listeners.stream().filter(Listener::isLive).toList();
     }
 
+    /** The listeners that could not open. A drained role has none, so that no attempt opens its ports again. */
+    WaitingListeners waiting() {
+        return isDrained ? WaitingListeners.NONE : waiting;
+    }
+
+    void drained() {
+        isDrained = true;
+    }
+
     /** Available once {@link #bind} has succeeded. */
     ListenerFactory factory() {
         return Objects.requireNonNull(factory, "no port is bound yet");
@@ -282,7 +300,9 @@ public final class SocketServer {
      *
      * @throws KafkaException if the cluster refuses them; nothing has changed then
      */
-    void announce(BoundPorts next) {
+    void announce(BoundPorts ports) {
+        // A registration needs an endpoint, even if no listener has a port.
+        BoundPorts next = ports.advertised().isEmpty() ? new BoundPorts(ports.bound(), shown.advertised()) : ports;
         refuseIfClosed();
         if (!next.advertised().equals(shown.advertised())) {
             announcement.register(next.advertised(), shown.advertised());
@@ -301,7 +321,9 @@ public final class SocketServer {
     }
 
     /** Sets the configured listeners. Removed listeners stay in the list until they are drained. */
-    void replace(List<Listener> next, NodeConfig nextConfig) {
+    void replace(List<Listener> next, WaitingListeners nextWaiting, NodeConfig nextConfig) {
+        nextWaiting.logSince(waiting);
+        waiting = nextWaiting;
         config = nextConfig;
         transport.quotas().protect(nextConfig.interBrokerListener());
         synchronized (lock) {

@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.RoleProcessors;
 import io.gregor.transport.internal.connection.TransportContext;
@@ -15,10 +16,13 @@ import org.apache.kafka.common.Endpoint;
 final class SocketServerView implements TransportView {
     private final TransportContext transport;
     private final Supplier<List<Listener>> listeners;
+    private final Supplier<WaitingListeners> waiting;
 
-    SocketServerView(TransportContext transport, Supplier<List<Listener>> listeners) {
+    SocketServerView(
+            TransportContext transport, Supplier<List<Listener>> listeners, Supplier<WaitingListeners> waiting) {
         this.transport = transport;
         this.listeners = listeners;
+        this.waiting = waiting;
     }
 
     @Override
@@ -28,14 +32,23 @@ final class SocketServerView implements TransportView {
 
     @Override
     public List<ListenerRow> listeners() {
-        return listeners.get().stream().map(SocketServerView::row).toList();
+        return Stream.concat(
+                        listeners.get().stream()
+                                .map(one -> row(
+                                        one.endpoint(),
+                                        one.stateWord(),
+                                        one.processors().count(),
+                                        one.connectionCount())),
+                        waiting.get().unbound(live()).stream().map(endpoint -> row(endpoint, Waiting.STATE, 0, 0)))
+                .toList();
     }
 
     @Override
     public List<String> problems() {
-        return listeners.get().stream()
-                .filter(Listener::isLive)
-                .flatMap(listener -> LoginProblems.of(listener.setup()).stream())
+        List<Listener> live = live();
+        return Stream.concat(
+                        waiting.get().problems(live).stream(),
+                        live.stream().flatMap(listener -> LoginProblems.of(listener.setup()).stream()))
                 .toList();
     }
 
@@ -62,21 +75,24 @@ final class SocketServerView implements TransportView {
                 .toList();
     }
 
+    private List<Listener> live() {
+        return listeners.get().stream().filter(Listener::isLive).toList();
+    }
+
     private Stream<Processor> all() {
         return listeners.get().stream()
                 .flatMap(listener -> listener.processors().all());
     }
 
-    private static ListenerRow row(Listener listener) {
-        Endpoint endpoint = listener.endpoint();
+    private static ListenerRow row(Endpoint endpoint, String state, int processors, int connections) {
         return new ListenerRow(
                 endpoint.listener(),
                 endpoint.securityProtocol().name,
                 Objects.requireNonNullElse(endpoint.host(), ""),
                 endpoint.port(),
-                listener.stateWord(),
-                listener.processors().count(),
-                listener.connectionCount());
+                state,
+                processors,
+                connections);
     }
 
     private static ProcessorRow row(Processor processor) {

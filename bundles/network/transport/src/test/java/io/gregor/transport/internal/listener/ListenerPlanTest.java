@@ -18,7 +18,6 @@ class ListenerPlanTest {
                 ListenerPlan.of(List.of(existing("A", HOST, 9092)), List.of(at("B", HOST, 9093), at("A", HOST, 9092)));
 
         assertThat(sockets(plan)).containsExactly("B<-new", "A<-A");
-        assertThat(plan.removed()).isEmpty();
         assertThat(plan.leaving()).isEmpty();
     }
 
@@ -39,7 +38,6 @@ class ListenerPlanTest {
                 List.of(at("A", HOST, 9093), at("B", HOST, 9094)));
 
         assertThat(sockets(plan)).containsExactly("A<-B", "B<-new");
-        assertThat(plan.removed()).isEmpty();
         assertThat(plan.leaving()).containsExactly("A");
     }
 
@@ -48,7 +46,6 @@ class ListenerPlanTest {
         ListenerPlan plan = ListenerPlan.of(List.of(existing("A", HOST, 9092)), List.of(at("B", HOST, 9092)));
 
         assertThat(sockets(plan)).containsExactly("B<-A");
-        assertThat(plan.removed()).containsExactly("A");
         assertThat(plan.leaving()).isEmpty();
     }
 

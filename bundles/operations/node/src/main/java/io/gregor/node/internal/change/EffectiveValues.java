@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.InvalidSettingsException;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.server.config.QuotaConfig;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +52,7 @@ final class EffectiveValues {
 
     private Map<String, String> reasons = Map.of();
     private StoredValues applied = StoredValues.NONE;
+    private Runnable whenListenerWaits = () -> {};
     private volatile StoredValues stored = StoredValues.NONE;
     private volatile Map<String, String> tried = Map.of();
     private volatile NodeConfig current;
@@ -74,12 +77,37 @@ final class EffectiveValues {
         return notApplied;
     }
 
-    /** Returns false if a predecessor knew the part. */
-    boolean add(NodeReconfigurable part) {
+    /**
+     * Adds a part and gives it the values that the node knows. The broker's listeners open when they are told so, and
+     * therefore are not told before the stored values have arrived.
+     */
+    void add(NodeReconfigurable part, @Nullable Role role, boolean hasImage) {
         Optional<LiveConfigState.Part> known = Optional.ofNullable(inheritedParts.remove(part));
-        parts.add(part, known.or(() -> part.inherited()
+        ReconfigurablePart added = parts.add(part, role, known.or(() -> part.inherited()
                 .map(config -> new LiveConfigState.Part(applied.state(), config))));
-        return known.isEmpty();
+        if (hasImage) {
+            applyStored();
+        } else {
+            applyRemembered();
+        }
+        if (added.hasListenersOf(Role.BROKER) ? hasImage : known.isEmpty()) {
+            added.known(current);
+        }
+    }
+
+    /** Applies the first values from the metadata log, and lets the broker's listeners open. */
+    void applyFirstStored() {
+        applyStored();
+        parts.brokerListeners().ifPresent(listeners -> listeners.known(current));
+    }
+
+    boolean hasWaitingListener() {
+        return parts.hasWaitingListener();
+    }
+
+    /** Sets what runs after each attempt that leaves a listener waiting. */
+    void whenListenerWaits(Runnable action) {
+        whenListenerWaits = action;
     }
 
     /** Continues after a predecessor, before any part is added. */
@@ -162,7 +190,7 @@ final class EffectiveValues {
         RetentionRules.check(settings, current, after);
         Set<String> set = new TreeSet<>(proposal.values().keySet());
         set.removeIf(key -> proposal.values().get(key) == null);
-        return parts.prepare(committed -> committed.with(proposal.scope(), proposal.values()), set);
+        return parts.prepare(applied, committed -> committed.with(proposal.scope(), proposal.values()), set);
     }
 
     /**
@@ -205,7 +233,7 @@ final class EffectiveValues {
         try {
             layers.file(next, ConfigParser.readAgain(next, current.home()));
             RetentionRules.check(layers.settings(applied), current, layers.read(applied));
-            PreparedParts prepared = parts.prepare(UnaryOperator.identity(), Set.of());
+            PreparedParts prepared = parts.prepare(applied, UnaryOperator.identity(), Set.of());
             if (isDryRun) {
                 prepared.undo();
                 return CompletableFuture.completedFuture("");
@@ -241,9 +269,9 @@ final class EffectiveValues {
     }
 
     /** Gives the parts the values that they need to reach the quorum. {@link #applyStored} replaces them. */
-    void applyRemembered() {
+    private void applyRemembered() {
         if (!remembered.values().equals(StoredValues.NONE)) {
-            parts.applyStored(remembered.values())
+            parts.applyStored(remembered.values(), remembered.values(), Map.of())
                     .forEach((key, reason) ->
                             LOGGER.info("a remembered value is not applied yet: key={} reason={}", key, reason));
         }
@@ -261,9 +289,23 @@ final class EffectiveValues {
             return isUnowned;
         });
         StoredValues readable = readable(candidates, unapplied);
-        unapplied.putAll(parts.applyStored(readable));
-        candidates.removeAll(unapplied.keySet());
+        unapplied.putAll(parts.applyStored(readable, wanted(), unapplied));
+        candidates.removeIf(key -> unapplied.containsKey(key) && !isOfWaitingListeners(key));
         markApplied(candidates, unapplied);
+        if (hasWaitingListener()) {
+            whenListenerWaits.run();
+        }
+    }
+
+    /**
+     * Whether a refused key counts as applied, because the listeners have it and one of them waits. The connections to
+     * other brokers fail for the same cause as their listener, and its repair must start from the stored listeners.
+     */
+    private boolean isOfWaitingListeners(String key) {
+        return parts.brokerListeners()
+                        .filter(listeners -> listeners.hasWaitingListener() && listeners.isOfBroker(key))
+                        .isPresent()
+                && parts.listenersHave(key, wanted());
     }
 
     private boolean isUsed(String key) {
@@ -281,12 +323,12 @@ final class EffectiveValues {
         boolean isProgress = true;
         while (isProgress) {
             isProgress = false;
-            for (String key : Set.copyOf(rest)) {
-                StoredValues next = readable.withKeysFrom(Set.of(key), wanted());
-                if (isReadable(next, Set.of(key), unapplied)) {
+            for (Set<String> keys : StoredListeners.steps(rest)) {
+                StoredValues next = readable.withKeysFrom(keys, wanted());
+                if (isReadable(next, keys, unapplied)) {
                     readable = next;
-                    rest.remove(key);
-                    unapplied.remove(key);
+                    rest.removeAll(keys);
+                    unapplied.keySet().removeAll(keys);
                     isProgress = true;
                 }
             }

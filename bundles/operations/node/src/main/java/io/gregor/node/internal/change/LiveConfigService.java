@@ -5,6 +5,7 @@ import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.Settings;
@@ -154,9 +155,14 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, AutoCl
         return reconfiguration.state();
     }
 
-    /** Adds a part, which then receives the values that differ from the static configuration. */
-    public void add(NodeReconfigurable part) {
-        thread.soon(() -> reconfiguration.add(part));
+    /** Adds a part, which then receives the values that differ from the static configuration. It may have no role. */
+    public void add(NodeReconfigurable part, @Nullable Role role) {
+        thread.soon(() -> reconfiguration.add(part, role));
+    }
+
+    /** Tries to open the waiting listeners without waiting for their next turn. */
+    public void retryListeners() {
+        thread.soon(reconfiguration::retryListeners);
     }
 
     /** Removes a part. */

@@ -1,9 +1,13 @@
 package io.gregor.node.internal.change;
 
+import static org.apache.kafka.network.SocketServerConfigs.LISTENERS_CONFIG;
+
 import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.shared.secrets.SecretKeys;
@@ -15,6 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.network.ListenerName;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,10 +30,18 @@ final class ReconfigurablePart {
 
     private final NodeReconfigurable part;
     private final ConfigLayers layers;
+    private final @Nullable Role listenersOf;
     private StoredValues committed = StoredValues.NONE;
     private NodeConfig config;
 
-    ReconfigurablePart(NodeReconfigurable part, ConfigLayers layers) {
+    /** The {@link StoredListeners#marks} that {@link #config} has beside the committed values. */
+    private Map<String, String> marks = Map.of();
+
+    private Set<String> refusedKeys = Set.of();
+
+    /** {@code role} is the service's property, or null without one. */
+    ReconfigurablePart(NodeReconfigurable part, @Nullable Role role, ConfigLayers layers) {
+        this.listenersOf = part.owns(LISTENERS_CONFIG) ? role : null;
         this.part = part;
         this.layers = layers;
         this.config = layers.start();
@@ -56,6 +70,34 @@ final class ReconfigurablePart {
         return committed;
     }
 
+    /** Whether this part runs the listeners of the role. */
+    boolean hasListenersOf(Role role) {
+        return listenersOf == role;
+    }
+
+    /** Whether the key is of the layout, or of a broker listener that this part knows. */
+    boolean isOfBroker(String key) {
+        return StoredListeners.isLayout(key)
+                || config.listeners(Role.BROKER).stream()
+                        .anyMatch(one -> key.startsWith(
+                                ListenerName.normalised(one.listener()).configPrefix()));
+    }
+
+    /** The transport can read {@code listeners} again only while one of them waits. */
+    boolean hasWaitingListener() {
+        return listenersOf != null && part.isReloadable(LISTENERS_CONFIG);
+    }
+
+    /** Whether this part has refused a stored value of the listeners that counts as applied all the same. */
+    boolean isBehind(StoredValues applied) {
+        return committed.differing(applied).stream()
+                .anyMatch(key -> refusedKeys.contains(key) && StoredListeners.isOfListeners(key));
+    }
+
+    void known(NodeConfig now) {
+        part.known(now);
+    }
+
     /**
      * Prepares these dynamic values.
      *
@@ -64,16 +106,22 @@ final class ReconfigurablePart {
      * @throws ConfigException if the part refuses them
      */
     Prepared prepare(StoredValues wanted, Set<String> setAgain, boolean isReplay) {
+        return prepare(wanted, marks, setAgain, isReplay);
+    }
+
+    private Prepared prepare(
+            StoredValues wanted, Map<String, String> nextMarks, Set<String> setAgain, boolean isReplay) {
         part.beforeAnyChange();
-        NodeConfig after = layers.read(wanted);
+        NodeConfig after = layers.read(wanted.with(Scope.NODE, new TreeMap<>(nextMarks)));
         Set<String> keys = new TreeSet<>(ConfigLayers.differing(config, after));
         setAgain.stream().filter(part::isReloadable).forEach(keys::add);
         keys.removeIf(key -> !part.owns(key));
         if (keys.isEmpty()) {
-            return new Prepared(keys, wanted, after, PreparedChange.of(() -> {}));
+            return new Prepared(keys, wanted, nextMarks, after, PreparedChange.of(() -> {}));
         }
         try {
-            return new Prepared(keys, wanted, after, part.prepare(new ConfigChange(config, after, keys, isReplay)));
+            return new Prepared(
+                    keys, wanted, nextMarks, after, part.prepare(new ConfigChange(config, after, keys, isReplay)));
         } catch (ConfigException refused) {
             refuseIfProvided(wanted, keys, after);
             throw new ConfigException(secrets(after).hiddenIn(String.valueOf(refused.getMessage())));
@@ -117,29 +165,39 @@ final class ReconfigurablePart {
     }
 
     /**
-     * Applies as many of these stored values as the part accepts.
+     * Applies as many of these stored values as the part accepts, and tries to open its waiting listeners.
      *
-     * @param refused receives the refused keys, each with the reason
+     * @param wanted those of the stored values that are valid together
+     * @param unreadable the reasons for the others
+     * @return the refused keys, each with the reason
      */
-    void applyStored(StoredValues wanted, Map<String, String> refused) {
-        Map<String, String> reasons = new TreeMap<>();
-        if (!tryApply(wanted, ownDiffering(wanted), reasons)) {
-            applyOneByOne(wanted, reasons);
+    Map<String, String> applyStored(StoredValues wanted, StoredValues stored, Map<String, String> unreadable) {
+        Map<String, String> reasons = new TreeMap<>(unreadable);
+        StoredListeners listeners = new StoredListeners(layers, stored, reasons);
+        if (!tryApply(wanted, ownDiffering(wanted), listeners)) {
+            applyOneByOne(wanted, listeners);
         }
         reasons.keySet().retainAll(ownDiffering(wanted));
-        refused.putAll(reasons);
+        refusedKeys = Set.copyOf(reasons.keySet());
+        return reasons;
     }
 
-    /** Loops until no more values are accepted, because one value may depend on another. */
-    private void applyOneByOne(StoredValues wanted, Map<String, String> reasons) {
-        Set<String> others = committed.differing(wanted);
-        others.removeIf(part::owns);
-        tryApply(committed.withKeysFrom(others, wanted), Set.of(), reasons);
+    /**
+     * Loops until no more values are accepted, because one value may depend on another. The keys of listeners go first
+     * and together, so that no listener waits in between because of an unrelated key.
+     */
+    private void applyOneByOne(StoredValues wanted, StoredListeners listeners) {
+        Set<String> first = committed.differing(wanted);
+        first.removeIf(key -> part.owns(key) && !StoredListeners.isOfListeners(key));
+        if (!tryApply(committed.withKeysFrom(first, wanted), Set.of(), listeners)) {
+            first.removeIf(part::owns);
+            tryApply(committed.withKeysFrom(first, wanted), Set.of(), listeners);
+        }
         boolean isProgress = true;
         while (isProgress) {
             isProgress = false;
-            for (String key : ownDiffering(wanted)) {
-                isProgress |= tryApply(committed.withKeysFrom(Set.of(key), wanted), Set.of(key), reasons);
+            for (Set<String> keys : StoredListeners.steps(ownDiffering(wanted))) {
+                isProgress |= tryApply(committed.withKeysFrom(keys, wanted), keys, listeners);
             }
         }
     }
@@ -152,13 +210,18 @@ final class ReconfigurablePart {
         return own.isEmpty() ? all : own;
     }
 
-    /** Applies all values or none. Returns whether the part accepted them. */
-    private boolean tryApply(StoredValues wanted, Set<String> keys, Map<String, String> reasons) {
+    /**
+     * Applies all values or none. Returns whether the part accepted them. A broker listener for which they are older
+     * than the stored ones waits.
+     */
+    private boolean tryApply(StoredValues wanted, Set<String> keys, StoredListeners listeners) {
         try {
-            var unused = prepare(wanted, Set.of(), true).commit();
+            Map<String, String> nextMarks = hasListenersOf(Role.BROKER) ? listeners.marks(wanted, part) : Map.of();
+            var unused =
+                    prepare(wanted, nextMarks, Set.of(LISTENERS_CONFIG), true).commit();
             return true;
         } catch (RuntimeException refused) {
-            keys.forEach(key -> reasons.put(key, String.valueOf(refused.getMessage())));
+            keys.forEach(key -> listeners.reasons().put(key, String.valueOf(refused.getMessage())));
             return false;
         }
     }
@@ -167,12 +230,19 @@ final class ReconfigurablePart {
     final class Prepared implements PreparedChange {
         private final Set<String> keys;
         private final StoredValues wanted;
+        private final Map<String, String> nextMarks;
         private final NodeConfig after;
         private final PreparedChange change;
 
-        private Prepared(Set<String> keys, StoredValues wanted, NodeConfig after, PreparedChange change) {
+        private Prepared(
+                Set<String> keys,
+                StoredValues wanted,
+                Map<String, String> nextMarks,
+                NodeConfig after,
+                PreparedChange change) {
             this.keys = keys;
             this.wanted = wanted;
+            this.nextMarks = nextMarks;
             this.after = after;
             this.change = change;
         }
@@ -191,6 +261,7 @@ final class ReconfigurablePart {
                 throw secrets(after).hiddenIn(fault) instanceof RuntimeException redacted ? redacted : fault;
             }
             committed = wanted;
+            marks = nextMarks;
             config = after;
             return report;
         }

@@ -5,6 +5,7 @@ import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.LiveConfig.Store;
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.change.PendingChange.State;
 import io.gregor.node.internal.config.InvalidSettingsException;
@@ -65,6 +66,7 @@ final class Reconfiguration {
     private final ChangeReports reports;
     private final OwnStore ownStore;
     private final Scheduler scheduler;
+    private final ListenerRetry retry;
     private final Deque<QueuedChange> waiting = new ArrayDeque<>();
     private @Nullable PendingChange pending;
     private boolean hasImage;
@@ -75,6 +77,7 @@ final class Reconfiguration {
         this.reports = reports;
         this.ownStore = ownStore;
         this.scheduler = scheduler;
+        this.retry = new ListenerRetry(values, scheduler, () -> hasImage && pending == null);
     }
 
     void inherit(LiveConfigState left) {
@@ -86,16 +89,12 @@ final class Reconfiguration {
         return values.state(hasImage);
     }
 
-    void add(NodeReconfigurable part) {
-        boolean isNew = values.add(part);
-        if (hasImage) {
-            values.applyStored();
-        } else {
-            values.applyRemembered();
-        }
-        if (isNew) {
-            part.known(values.current());
-        }
+    void add(NodeReconfigurable part, @Nullable Role role) {
+        values.add(part, role, hasImage);
+    }
+
+    void retryListeners() {
+        retry.now();
     }
 
     void remove(NodeReconfigurable part) {
@@ -277,7 +276,7 @@ final class Reconfiguration {
         PendingChange change = pending;
         if (!hasImage) {
             hasImage = true;
-            values.applyStored();
+            values.applyFirstStored();
             expected = now;
             LOGGER.info(
                     "stored settings are applied: keys={} notApplied={}",

@@ -26,7 +26,7 @@ class DynamicVariablesTest {
                 NodeFile.combined(home).with("config.providers.file.class=" + FileConfigProvider.class.getName());
         ReconfigurationRig rig = new ReconfigurationRig(home, file);
         FakePart threads = new FakePart("num.io.threads");
-        rig.reconfiguration.add(threads);
+        rig.add(threads);
         rig.seen(StoredValues.NONE);
 
         rig.change(Scope.NODE, "config.providers=undefined, file", "num.io.threads=${file:" + secrets + ":threads}");
@@ -48,7 +48,7 @@ class DynamicVariablesTest {
                 .with("config.providers=file", "config.providers.file.class=" + FileConfigProvider.class.getName());
         ReconfigurationRig rig = new ReconfigurationRig(home, file);
         FakePart threads = new FakePart("num.io.threads");
-        rig.reconfiguration.add(threads);
+        rig.add(threads);
         rig.seen(StoredValues.NONE);
         String assignment = "num.io.threads=${file:" + secrets + ":threads}";
 

@@ -23,7 +23,7 @@ class EffectiveValuesTest {
     void nodeValueOverridesClusterDefaultWhichOverridesTheFile() {
         ReconfigurationRig rig =
                 new ReconfigurationRig(home, NodeFile.combined(home).with("num.io.threads=5", "num.network.threads=4"));
-        rig.reconfiguration.add(threads);
+        rig.add(threads);
 
         rig.seen(new StoredValues(
                 Map.of("num.io.threads", "6", "num.network.threads", "7"), Map.of("num.io.threads", "8")));
@@ -66,7 +66,7 @@ class EffectiveValuesTest {
         FakePart logs = new FakePart("log.retention.ms");
         ReconfigurationRig rig =
                 new ReconfigurationRig(home, NodeFile.combined(home).with("log.retention.ms=1000"));
-        rig.reconfiguration.add(logs);
+        rig.add(logs);
 
         rig.seen(new StoredValues(Map.of("log.retention.ms", "5000"), Map.of()));
 
@@ -85,7 +85,7 @@ class EffectiveValuesTest {
         rig.seen(new StoredValues(Map.of(), Map.of("num.io.threads", "9")));
         assertThat(rig.values.notApplied()).containsOnlyKeys("num.io.threads");
 
-        rig.reconfiguration.add(threads);
+        rig.add(threads);
 
         assertThat(threads.calls).containsExactly("replay {num.io.threads=8→9}", "commit");
         assertThat(rig.values.notApplied()).isEmpty();
@@ -99,7 +99,7 @@ class EffectiveValuesTest {
         rig.reconfiguration.remove(threads);
         assertThat(rig.values.current().values().numIoThreads()).isEqualTo(9);
         FakePart update = new FakePart("num.io.threads");
-        rig.reconfiguration.add(update);
+        rig.add(update);
 
         assertThat(update.calls).containsExactly("replay {num.io.threads=8→9}", "commit");
     }

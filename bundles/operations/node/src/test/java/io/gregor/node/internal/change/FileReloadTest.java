@@ -84,7 +84,7 @@ class FileReloadTest {
     @Test
     void anOverrideStaysInEffect() throws IOException {
         rig = new ReconfigurationRig(home, NodeFile.combined(home).with(THREADS + "=6"));
-        rig.reconfiguration.add(threads);
+        rig.add(threads);
         rig.seen(StoredValues.NONE);
 
         assertThat(reload(THREADS + "=12").overridden()).containsExactly(entry(THREADS, "--override"));
@@ -132,7 +132,7 @@ class FileReloadTest {
         reload(THREADS + "=12", "shop.colour=red");
         FakePart later = new FakePart(THREADS, "shop.colour");
 
-        rig.reconfiguration.add(later);
+        rig.add(later);
 
         assertThat(later.has).containsOnly(entry(THREADS, "12"), entry("shop.colour", "red"));
     }

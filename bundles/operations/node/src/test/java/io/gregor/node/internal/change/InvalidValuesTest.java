@@ -54,7 +54,7 @@ class InvalidValuesTest {
     @MethodSource("invalid")
     void aStoredValueIsSkippedAtTheStartAndCanBeDeleted(String assignment) {
         ReconfigurationRig rig = new ReconfigurationRig(home, NodeFile.combined(home));
-        rig.reconfiguration.add(part);
+        rig.add(part);
 
         rig.seen(StoredValues.NONE.with(Scope.NODE, ReconfigurationRig.map(assignment, "num.io.threads=9")));
 
@@ -67,7 +67,7 @@ class InvalidValuesTest {
     @Test
     void aStoredClassThatCannotBeLinkedIsSkippedAtTheStart() {
         ReconfigurationRig rig = new ReconfigurationRig(home, NodeFile.combined(home));
-        rig.reconfiguration.add(new NodeReconfigurable() {
+        rig.add(new NodeReconfigurable() {
             @Override
             public boolean owns(String key) {
                 return key.equals("my.plugin.class");
@@ -78,7 +78,7 @@ class InvalidValuesTest {
                 throw new NoClassDefFoundError("my/Library");
             }
         });
-        rig.reconfiguration.add(part);
+        rig.add(part);
 
         rig.seen(new StoredValues(Map.of(), Map.of("my.plugin.class", "my.Plugin", "num.io.threads", "9")));
 

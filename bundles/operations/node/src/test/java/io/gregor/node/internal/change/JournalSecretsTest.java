@@ -147,7 +147,7 @@ class JournalSecretsTest {
 
     private ReconfigurationRig started(StoredValues stored) {
         ReconfigurationRig rig = new ReconfigurationRig(home, NodeFile.combined(home));
-        rig.reconfiguration.add(shop);
+        rig.add(shop);
         rig.seen(stored);
         return rig;
     }

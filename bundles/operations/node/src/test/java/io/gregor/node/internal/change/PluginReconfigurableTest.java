@@ -114,7 +114,7 @@ class PluginReconfigurableTest {
                 PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current());
 
         rig.change(Scope.NODE, "-" + FIELDS);
-        rig.reconfiguration.add(part);
+        rig.add(part);
 
         assertThat(owner.has).containsExactly(Map.of(FIELDS, "card"), Map.of());
     }
@@ -131,8 +131,7 @@ class PluginReconfigurableTest {
     }
 
     private void own(ReconfigurationRig rig) {
-        rig.reconfiguration.add(
-                PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current()));
+        rig.add(PluginReconfigurable.begin(new SettingsClaim(PREFIX, null, owner), rig.values.current()));
     }
 
     /** Keeps what it was given, and refuses one value. */

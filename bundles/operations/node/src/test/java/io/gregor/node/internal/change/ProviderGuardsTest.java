@@ -117,7 +117,7 @@ class ProviderGuardsTest {
                                 "config.providers=file",
                                 "config.providers.file.class=" + FILE,
                                 "background.threads=" + reference("threads")));
-        rig.reconfiguration.add(part);
+        rig.add(part);
         rig.seen(new StoredValues(Map.of(), stored));
         return rig;
     }

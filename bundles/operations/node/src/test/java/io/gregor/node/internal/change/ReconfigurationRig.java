@@ -3,6 +3,7 @@ package io.gregor.node.internal.change;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.node.internal.config.ConfigParser;
 import io.gregor.node.internal.config.NodeFile;
@@ -56,10 +57,15 @@ final class ReconfigurationRig implements Reconfiguration.Scheduler {
     static ReconfigurationRig running(Path home, FakePart... parts) {
         ReconfigurationRig rig = new ReconfigurationRig(home, NodeFile.combined(home));
         for (FakePart part : parts) {
-            rig.reconfiguration.add(part);
+            rig.add(part);
         }
         rig.seen(StoredValues.NONE);
         return rig;
+    }
+
+    /** Adds a part that has no role. */
+    void add(NodeReconfigurable part) {
+        reconfiguration.add(part, null);
     }
 
     /** Delivers these values from the metadata log. */

@@ -284,7 +284,7 @@ class ReconfigurationTest {
     @Test
     void nothingIsChangedBeforeTheLogWasRead() {
         ReconfigurationRig rig = new ReconfigurationRig(home, NodeFile.combined(home));
-        rig.reconfiguration.add(threads);
+        rig.add(threads);
 
         assertThat(rig.propose(Scope.NODE, "num.io.threads=9").join().error().error())
                 .isEqualTo(Errors.BROKER_NOT_AVAILABLE);

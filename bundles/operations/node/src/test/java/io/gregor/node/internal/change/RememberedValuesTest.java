@@ -121,7 +121,7 @@ class RememberedValuesTest {
     private void start(NodeFile node, String key) {
         part = new FakePart(key);
         rig = new ReconfigurationRig(home, node);
-        rig.reconfiguration.add(part);
+        rig.add(part);
     }
 
     private void start() {
@@ -133,6 +133,6 @@ class RememberedValuesTest {
                                 "listener.security.protocol.map=CONTROLLER:SSL,PLAINTEXT:PLAINTEXT",
                                 "controller.quorum.voters=",
                                 "controller.quorum.bootstrap.servers=127.0.0.1:9093"));
-        rig.reconfiguration.add(part);
+        rig.add(part);
     }
 }

@@ -29,8 +29,8 @@ class ValuesSetAgainTest {
     @BeforeEach
     void storedOnce() {
         rig = new ReconfigurationRig(home, NodeFile.combined(home));
-        rig.reconfiguration.add(files);
-        rig.reconfiguration.add(others);
+        rig.add(files);
+        rig.add(others);
         rig.seen(new StoredValues(Map.of(), Map.of(STORE, "/a", "num.io.threads", "9")));
         files.calls.clear();
         others.calls.clear();
