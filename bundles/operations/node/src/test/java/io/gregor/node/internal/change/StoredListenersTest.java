@@ -120,9 +120,11 @@ class StoredListenersTest {
                 PROTOCOLS + ",TLS:SSL",
                 name + "=TLS",
                 "listener.name.tls.ssl.key.password=${file:/absent:pw}");
+        assertThat(transport.everOpen).isEmpty();
 
-        rig.change(Scope.NODE, "listener.name.tls.ssl.key.password=typed");
+        var outcome = rig.change(Scope.NODE, "listener.name.tls.ssl.key.password=typed");
 
+        assertThat(outcome.error().isSuccess()).as(outcome.toString()).isTrue();
         assertThat(transport.states).containsOnly(Map.entry("TLS", OPEN));
     }
 
