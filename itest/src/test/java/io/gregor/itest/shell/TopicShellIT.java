@@ -59,7 +59,8 @@ class TopicShellIT {
         String limit = "log.retention.bytes=999999999999";
         String warning = "warning: with " + limit + ", topics=";
 
-        assertThat(node.shell("config:set " + limit + " --cluster --dry-run").output()).contains(warning);
+        assertThat(node.shell("config:set " + limit + " --cluster --dry-run").output())
+                .contains(warning);
         assertThat(node.shell("config:set " + limit).output()).contains(warning);
         assertThat(node.shell("config:unset log.retention.bytes").output()).doesNotContain("warning");
         assertThat(node.shell("change:undo --dry-run -o json").output()).contains("with " + limit);

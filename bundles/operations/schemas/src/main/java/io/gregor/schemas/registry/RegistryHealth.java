@@ -2,6 +2,7 @@ package io.gregor.schemas.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.HttpURLConnection;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -48,13 +49,13 @@ final class RegistryHealth {
 
     /** Whether the registry has just said that it is ready. Sends no request. */
     boolean isKnownReady() {
-        Result known = last.get().getNow(null);
+        Result known = latest().getNow(null);
         return known != null && isRecent(known) && known.state() == State.READY;
     }
 
     /** Never fails. Without a response, what the registry has said last still holds. */
     CompletableFuture<State> state() {
-        CompletableFuture<Result> before = last.get();
+        CompletableFuture<Result> before = latest();
         Result known = before.getNow(null);
         CompletableFuture<Result> next = new CompletableFuture<>();
         if (known != null && !isRecent(known) && last.compareAndSet(before, next)) {
@@ -62,7 +63,11 @@ final class RegistryHealth {
                     .exceptionally(noResponse -> known.state())
                     .thenAccept(state -> next.complete(new Result(state, clockMs.getAsLong())));
         }
-        return last.get().thenApply(Result::state);
+        return latest().thenApply(Result::state);
+    }
+
+    private CompletableFuture<Result> latest() {
+        return Objects.requireNonNull(last.get());
     }
 
     private boolean isRecent(Result result) {
