@@ -75,11 +75,11 @@ public record NextRelease(Path directory, String version) {
         return new NextRelease(directory, version);
     }
 
-    /** Reads a distribution's version from the name of its launcher. */
+    /** Reads a distribution's version from the name of its launcher, as a node shows it. */
     public static String versionOf(Path distribution) throws IOException {
         try (DirectoryStream<Path> launchers =
                 Files.newDirectoryStream(distribution.resolve("lib"), "launcher-*.jar")) {
-            return launchers.iterator().next().getFileName().toString().replaceAll("^launcher-|\\.jar$", "");
+            return launchers.iterator().next().getFileName().toString().replaceAll("^launcher-|(-SNAPSHOT)?\\.jar$", "");
         }
     }
 
