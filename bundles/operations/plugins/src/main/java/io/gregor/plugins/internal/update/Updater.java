@@ -2,14 +2,17 @@ package io.gregor.plugins.internal.update;
 
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.handover.Handover;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.plugins.PluginsState.Releases;
+import io.gregor.internal.transport.TransportView;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.trial.Trials;
+import io.gregor.shared.listener.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +45,7 @@ public final class Updater implements Updates {
     private final BooleanSupplier isNodeReady;
     private final UpdateStore store;
     private final BundleUpdate bundles;
+    private final NodeServices services;
     private final AtomicReference<String> progress;
 
     private interface Target {
@@ -76,6 +80,7 @@ public final class Updater implements Updates {
                 Path.of(installed == null ? distribution : installed),
                 releases.known());
         bundles = new BundleUpdate(handover, deployment, progress::set);
+        services = NodeServices.of(handover, deployment.parts().time());
         deployer.submit(this::settle, () -> {});
     }
 
@@ -183,6 +188,9 @@ public final class Updater implements Updates {
         run.version().complete(next.version().toString());
         run.changes().complete(plan.shown());
         requirePossible(plan, order);
+        RollbackRule.check(
+                next.version(),
+                services.call(TransportView.class, Role.BROKER, Waiting::names).orElse(List.of()));
         if (next.isNewerThan(running)) {
             checkSignatures(plan);
         }
