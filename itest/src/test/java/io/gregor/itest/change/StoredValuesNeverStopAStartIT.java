@@ -95,7 +95,8 @@ class StoredValuesNeverStopAStartIT {
 
                 assertThat(RawClient.responds(tokenPort)).isFalse();
                 assertThat(node.shell("node:status").output())
-                        .containsPattern("listener=TAKEN is waiting: .*in use.* port " + other.getLocalPort());
+                        .containsPattern("listener=TAKEN is waiting: .*in use.* port " + other.getLocalPort())
+                        .contains("clients of listener=TAKEN cannot reach the partitions that this broker leads");
                 assertThat(node.consoleText()).contains("broker at").doesNotContainPattern("broker at.*TAKEN");
                 succeed(node, "listener:add ADDED 127.0.0.1:" + addedPort + " --protocol PLAINTEXT");
             }

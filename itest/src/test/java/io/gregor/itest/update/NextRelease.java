@@ -79,7 +79,12 @@ public record NextRelease(Path directory, String version) {
     public static String versionOf(Path distribution) throws IOException {
         try (DirectoryStream<Path> launchers =
                 Files.newDirectoryStream(distribution.resolve("lib"), "launcher-*.jar")) {
-            return launchers.iterator().next().getFileName().toString().replaceAll("^launcher-|(-SNAPSHOT)?\\.jar$", "");
+            return launchers
+                    .iterator()
+                    .next()
+                    .getFileName()
+                    .toString()
+                    .replaceAll("^launcher-|(-SNAPSHOT)?\\.jar$", "");
         }
     }
 

@@ -49,6 +49,9 @@ public final class StatusCommands implements CommandSet {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<TransportView> transports = List.of();
 
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable TransportView brokerListeners;
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable QuorumMember member;
 
@@ -122,6 +125,10 @@ public final class StatusCommands implements CommandSet {
     /** What is wrong with a node that is ready. */
     private List<String> warnings() {
         List<String> lines = new ArrayList<>();
+        Optional.ofNullable(brokerListeners).map(Waiting::names).orElse(List.of()).stream()
+                .map(name -> "clients of listener=" + name + " cannot reach the partitions that this broker leads;"
+                        + " node:demote of the balance plugin gives those to other brokers")
+                .forEach(lines::add);
         Optional.ofNullable(directories).map(FailedDirectories::warnings).ifPresent(lines::addAll);
         Optional.ofNullable(member).flatMap(QuorumMember::missingVote).ifPresent(lines::add);
         Optional.ofNullable(metadata)
