@@ -15,7 +15,7 @@ import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.plugin.SettingChanges;
-import io.gregor.shell.internal.topic.RetentionWarning;
+import io.gregor.shell.internal.topic.BrokerRetentionWarning;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import io.gregor.shell.internal.topic.Topics;
@@ -163,7 +163,7 @@ public final class TopicChanges implements SettingChanges {
         Journal journal = LateServices.require(changes.journal, "the journal is not open yet");
         List<String> keys = change.pendingKeys(image);
         Map<String, String> previous = TopicChange.stored(image, change.topic());
-        Map<String, Object> defaults = changes.live().current().topicDefaults();
+        BrokerRetentionWarning retention = new BrokerRetentionWarning(changes.current(), image);
         Set<String> open = cluster.with(calls -> new TopicConfigs(calls, nodeId).alter(change, isDryRun));
         Function<String, @Nullable String> before = shown(previous::get, open);
         Function<String, @Nullable String> after = shown(change.values()::get, open);
@@ -171,8 +171,7 @@ public final class TopicChanges implements SettingChanges {
         keys.forEach(key ->
                 table.add(key, cell(before.apply(key), after.apply(key)), cell(after.apply(key), before.apply(key))));
         String subject = "topic=" + change.topic();
-        List<String> warnings =
-                RetentionWarning.of(change, previous, defaults).stream().toList();
+        List<String> warnings = retention.ofTopic(change);
         if (keys.isEmpty() || isDryRun) {
             return new Made(
                     table,

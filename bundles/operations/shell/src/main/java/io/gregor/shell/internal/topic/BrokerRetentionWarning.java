@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.image.MetadataImage;
@@ -21,8 +23,8 @@ import org.apache.kafka.image.TopicImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when a change of the brokers' settings makes topics keep fewer records, and how many topics. It takes the files of
- * the other brokers to be like this node's. Immutable.
+ * Says when topics keep fewer records after a change, judged by the settings of each broker that has a replica. It takes
+ * the files of the other brokers to be like this node's. Immutable.
  *
  * @param current the settings before the change
  * @param image null if this node has no broker that is ready, and so cannot count the topics
@@ -49,6 +51,24 @@ public record BrokerRetentionWarning(CurrentSettings current, @Nullable Metadata
     public List<String> ofReload(Map<String, String> before, Map<String, String> after) {
         Map<String, @Nullable String> values = difference(before, after);
         return warnings(values, id -> defaults(id, UNCHANGED, UNCHANGED, values), Scope.NODE);
+    }
+
+    /** For new settings of a topic. One broker on which it keeps fewer records is enough. */
+    public List<String> ofTopic(TopicChange change) {
+        Map<String, String> stored = stored(ConfigResource.Type.TOPIC, change.topic());
+        return Stream.ofNullable(image)
+                .map(known -> known.topics().getTopic(change.topic()))
+                .filter(Objects::nonNull)
+                .flatMap(topic -> brokers(topic, Scope.CLUSTER).stream().sorted())
+                .flatMap(id -> RetentionWarning.of(change, stored, topicDefaults(id)).stream())
+                .limit(1)
+                .toList();
+    }
+
+    /** This node's defaults stand in for those of a broker whose values come from a config provider. */
+    private Map<String, ?> topicDefaults(int brokerId) {
+        RetentionDefaults defaults = defaults(brokerId, UNCHANGED, UNCHANGED, UNCHANGED);
+        return defaults.isKnown() ? defaults.values(Set.of()) : current.now().topicDefaults();
     }
 
     private static Map<String, @Nullable String> difference(Map<String, String> from, Map<String, String> to) {

@@ -18,7 +18,7 @@ public final class RetentionWarning {
      * @param stored what was set on the topic before
      * @param defaults this broker's defaults for topics, with keys such as {@code retention.ms}
      */
-    public static Optional<String> of(TopicChange change, Map<String, String> stored, Map<String, Object> defaults) {
+    public static Optional<String> of(TopicChange change, Map<String, String> stored, Map<String, ?> defaults) {
         Map<String, String> changed = new HashMap<>(stored);
         change.values().forEach((key, value) -> changed.compute(key, (same, previous) -> value));
         Retention after = Retention.of(changed, defaults);

@@ -134,6 +134,21 @@ class BrokerRetentionWarningTest {
         assertThat(warning.ofChange(Scope.NODE, change("log.retention.ms=1"))).isEmpty();
     }
 
+    @Test
+    void judgesAChangeOfATopicByTheBrokersOfItsReplicas() {
+        topic("here", 1, "retention.ms=-1");
+        topic("there", 2, "retention.ms=-1");
+        set(ConfigResource.Type.BROKER, "2", "log.retention.ms=3600000");
+        BrokerRetentionWarning warning = warning("", "log.retention.ms=-1");
+
+        assertThat(warning.ofTopic(new TopicChange("there", change("retention.ms"))))
+                .singleElement()
+                .asString()
+                .startsWith("with the default retention.ms, the topic keeps fewer records");
+        assertThat(warning.ofTopic(new TopicChange("here", change("retention.ms"))))
+                .isEmpty();
+    }
+
     private BrokerRetentionWarning warning(String ofNode, String ofCluster) {
         return new BrokerRetentionWarning(
                 new CurrentSettings(file, file, pairs(ofNode), pairs(ofCluster), PluginKeys.NONE),
