@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.gregor</groupId>
     <artifactId>gregor</artifactId>
-    <version>0.3.1-SNAPSHOT</version>
+    <version>0.3.1</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>testing</artifactId>
