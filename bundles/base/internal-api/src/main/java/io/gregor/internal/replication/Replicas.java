@@ -163,6 +163,14 @@ public interface Replicas {
         /** Called on the appending thread when that batch is appended. */
         default void afterNewProducer(TopicPartition partition, long producerId) {}
 
+        /**
+         * Whether the client has at most one request in flight to this broker. Its batches cannot overtake each other, so
+         * a partition that does not know the producer accepts any sequence at once. Called on the appending thread.
+         */
+        default boolean sendsOneRequestAtATime() {
+            return false;
+        }
+
         /** Called once, on any thread, with one response for each {@link PartitionRecords}, in the same order. */
         void acknowledged(List<PartitionResponse> responses);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 public interface TransportView {
     /**
      * A listener. {@code state} is {@code bound} while its port refuses connections, {@code open} while it accepts them,
-     * {@code waiting} while it closes them for lack of its stored security, and {@code draining} while a removed listener
+     * {@code waiting} while it cannot open with its stored settings, and {@code draining} while a removed listener
      * serves its last requests.
      */
     record ListenerRow(
@@ -53,7 +53,7 @@ public interface TransportView {
     /** All listeners, in the order of the configuration. */
     List<ListenerRow> listeners();
 
-    /** Why some clients of the listeners cannot log in, one line for each problem. */
+    /** Why a listener waits, or why some of its clients cannot log in, one line for each problem. */
     default List<String> problems() {
         return List.of();
     }

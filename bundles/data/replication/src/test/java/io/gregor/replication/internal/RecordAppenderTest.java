@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -118,9 +117,9 @@ class RecordAppenderTest extends ReplicaManagerFixture {
     @CsvSource({"true, NONE", "false, NOT_ENOUGH_REPLICAS"})
     void anUnknownProducerContinuesAtOnceIfItSendsOneRequestAtATime(boolean sendsOneAtATime, Errors expected) {
         List<PartitionResponse> responses = new ArrayList<>();
-        class Client implements AppendListener, BooleanSupplier {
+        class Client implements AppendListener {
             @Override
-            public boolean getAsBoolean() {
+            public boolean sendsOneRequestAtATime() {
                 return sendsOneAtATime;
             }
 

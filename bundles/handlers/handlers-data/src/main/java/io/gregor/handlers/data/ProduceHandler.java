@@ -33,7 +33,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -125,7 +124,7 @@ public final class ProduceHandler implements InlineHandler {
     }
 
     /** One request; owned by the thread that handles it until its records are appended. */
-    private final class Call implements Replicas.AppendListener, BooleanSupplier {
+    private final class Call implements Replicas.AppendListener {
         private final Request request;
         private final RequestContext context;
         private final ProduceRequest produce;
@@ -315,9 +314,8 @@ public final class ProduceHandler implements InlineHandler {
             admission.admit();
         }
 
-        /** Tells the partition whether the client sends one request at a time; the listener has no method for that. */
         @Override
-        public boolean getAsBoolean() {
+        public boolean sendsOneRequestAtATime() {
             return library.sendsOneRequestAtATime();
         }
 

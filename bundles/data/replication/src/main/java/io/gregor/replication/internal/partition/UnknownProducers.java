@@ -7,7 +7,6 @@ import io.gregor.internal.replication.Replicas.AppendListener;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Time;
@@ -60,17 +59,12 @@ final class UnknownProducers {
             throw reached;
         }
         if (sequence >= 0
-                && !sendsOneRequestAtATime(client)
+                && !client.sendsOneRequestAtATime()
                 && !admits(new Producer(batch.producerId(), batch.producerEpoch(), leaderEpoch), sequence)) {
             throw new NotEnoughReplicasException("producerId=" + batch.producerId() + " is new to partition="
                     + log.topicPartition() + " but begins at sequence=" + sequence + "; retry in order");
         }
         return true;
-    }
-
-    /** The Produce handler says so through this interface of the JDK, because the listener has no method for it. */
-    private static boolean sendsOneRequestAtATime(AppendListener client) {
-        return client instanceof BooleanSupplier oneAtATime && oneAtATime.getAsBoolean();
     }
 
     /** A filter has refused this batch. The later ones must not pass for having come twice, since it may come again. */
