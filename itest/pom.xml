@@ -193,6 +193,9 @@
           <systemPropertyVariables>
             <!-- Without the sign, Maven resolves the placeholder to nothing before Failsafe sees it. -->
             <gregor.it.fork>+${surefire.forkNumber}</gregor.it.fork>
+            <!-- For ClassTimes. -->
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.extensions.autodetection.include>io.gregor.itest.ClassTimes</junit.jupiter.extensions.autodetection.include>
             <gregor.version>${project.version}</gregor.version>
             <gregor.maven>offline=${settings.offline}</gregor.maven>
             <!-- With the default of 10,000 rounds, opening key stores is much of the security tests' CPU. -->

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each module and each test has a place in the tree at which the build and its checks find it. */
 class TreeTest {
     private static final String GROUPS = "network|handlers|data|operations|shipped-plugins|examples";
+
+    private static final String ITEST = "itest/src/test/java/io/gregor/itest/";
 
     /** The import rules exempt {@code bundles/base}, so its members are named. */
     @Test
@@ -56,10 +59,40 @@ class TreeTest {
                 .allMatch(source -> included.stream().anyMatch(include -> include.matches(source)));
     }
 
+    @Test
+    void eachIntegrationTestIsInOnePartOfCi() {
+        List<String> listed = Project.read(".ci/parts")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .flatMap(line -> Stream.of(line.split(" ")).skip(1))
+                .map(name -> ITEST + name + (name.endsWith("IT") ? ".java" : "/"))
+                .toList();
+
+        assertThat(Project.filesEndingIn("IT.java"))
+                .filteredOn(
+                        test -> test.startsWith(ITEST) && !Project.read(test).contains("\n@LongRun("))
+                .isNotEmpty()
+                .filteredOn(test -> listed.stream().filter(test::startsWith).count() != 1)
+                .as("these never run in CI, or twice; list the package of each once in .ci/parts")
+                .isEmpty();
+    }
+
+    /** The base leaves these out, and a part takes them only from the modules that it names. */
+    @Test
+    void ciRunsEachSlowUnitTest() {
+        String script = Project.read(".ci/run");
+
+        assertThat(Project.filesEndingIn("Test.java"))
+                .filteredOn(test -> Project.read(test).contains("@Tag(\"slow\")"))
+                .isNotEmpty()
+                .allSatisfy(test -> assertThat(script)
+                        .containsPattern("slow_unit_tests \\S*" + test.substring(0, test.indexOf("/src/"))));
+    }
+
     /** Maven takes no class of such a name for a test. */
     @Test
     void clusterTestRunsEachClassOfCases() {
-        String suite = Project.read("itest/src/test/java/io/gregor/itest/ClusterIT.java");
+        String suite = Project.read(ITEST + "ClusterIT.java");
 
         assertThat(Project.filesEndingIn("Cases.java"))
                 .map(Project::className)

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ public final class NodeProcess {
     private static final Duration HANG_LIMIT = Duration.ofMinutes(3);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private static final AtomicInteger STARTS = new AtomicInteger();
 
     private final Path home;
     private final List<String> prefix;
@@ -78,6 +81,7 @@ public final class NodeProcess {
     public Process start(Program program, Path config, List<String> options) {
         Process started = Commands.start(command(program, program.startArguments(home, config), options), console());
         process = started;
+        STARTS.incrementAndGet();
         isSupervised = options.contains("--supervise");
         if (isDetached) {
             try {
@@ -89,6 +93,11 @@ public final class NodeProcess {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> destroy(started.toHandle())));
         }
         return started;
+    }
+
+    /** How many processes {@link #start} has started in this JVM. Starts take most of the CPU time of tests. */
+    public static int starts() {
+        return STARTS.get();
     }
 
     private ProcessBuilder command(Program program, List<String> arguments, List<String> options) {
