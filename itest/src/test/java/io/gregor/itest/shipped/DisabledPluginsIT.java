@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,12 +122,21 @@ class DisabledPluginsIT {
     @Test
     void disablingRemovesTheVersionOnStandbyToo() throws IOException {
         operator.run("plugin:enable faults");
+        awaitTickOfFileTimes();
         Files.copy(home.resolve("deploy/faults.jar"), home.resolve("deploy/faults-pinned.jar"));
         soon().untilAsserted(() -> assertThat(operator.run("plugin:list")).contains("behind", "it is your own jar"));
 
         operator.run("plugin:disable faults");
 
         soon().untilAsserted(() -> assertThat(operator.run("plugin:list")).doesNotContain("io.gregor.faults"));
+    }
+
+    /** Waits until a new file is younger than all that has happened so far. The kernel's file times lag by some milliseconds. */
+    private static void awaitTickOfFileTimes() {
+        Instant now = Instant.now();
+        soon().until(() -> Files.getLastModifiedTime(Files.createTempFile(home, "tick", null))
+                .toInstant()
+                .isAfter(now));
     }
 
     /** Always objects. */
