@@ -15,7 +15,7 @@ begin_stages() {
 stage() {
   local begin=$SECONDS status result=passed
   echo "=== $1"
-  # In a condition, the shell would ignore "set -e" within the command too.
+  # Runs the command in a subshell that ends at its first error. Written as "COMMAND || ...", it would ignore "set -e".
   set +e
   (
     set -e
