@@ -33,10 +33,17 @@ final class StateFiles {
 
     private final Site site;
     private final Changes changes;
+    private final OpenListeners open;
     private final Dice dice;
+
+    /** Lets the other subjects see that a node is down. */
+    private final Runnable follow;
+
     private int files;
 
-    StateFiles(Site site, Changes changes, Dice dice) {
+    StateFiles(Site site, Changes changes, OpenListeners open, Dice dice, Runnable follow) {
+        this.open = open;
+        this.follow = follow;
         this.site = site;
         this.changes = changes;
         this.dice = dice;
@@ -70,6 +77,7 @@ final class StateFiles {
         } else {
             node.kill();
         }
+        follow.run();
         node.launch();
         node.awaitReady();
         site.script().count("restarts");
@@ -85,6 +93,8 @@ final class StateFiles {
         List<Runnable> effects = new ArrayList<>();
         List<Runnable> edits = List.of(
                 () -> setOrRemove(file.withObjectProperty("settings"), "log.cleaner.backoff.ms"),
+                () -> setOrRemove(file.withObjectProperty("settings"), "socket.receive.buffer.bytes"),
+                () -> editEngine(file, dice.pick(site.nodes())),
                 () -> editTopic(file),
                 () -> editList(file, "quotas", "client", Map.of("consumer_byte_rate", dice.pick(NUMBERS))),
                 () -> editList(
@@ -157,6 +167,17 @@ final class StateFiles {
             if (isKept) {
                 entries.add(next);
             }
+        }
+    }
+
+    /** Switches the TLS engine of a listener whose key store can be read again. */
+    private void editEngine(ObjectNode file, Node node) {
+        String name = dice.pick(Listener.NAMES.subList(0, Listener.NAMES.size() - 1));
+        if (open.canReload(node, name)) {
+            file.withObject("/nodes")
+                    .withObjectProperty(String.valueOf(node.id()))
+                    .withObjectProperty("settings")
+                    .put(Listener.key(name, "gregor.ssl.engine"), dice.pick(List.of("jdk", "boringssl", "boringssl")));
         }
     }
 

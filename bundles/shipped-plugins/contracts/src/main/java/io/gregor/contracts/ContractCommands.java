@@ -73,7 +73,7 @@ public final class ContractCommands implements CommandProvider {
 
     @Override
     public List<StateSection> sections() {
-        return List.of(new ContractSection(this::stored, contracts.typed));
+        return List.of(new ContractSection(this::stored, contracts.typed, metadata));
     }
 
     @Override

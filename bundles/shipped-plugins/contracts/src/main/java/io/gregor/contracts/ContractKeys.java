@@ -39,8 +39,11 @@ final class ContractKeys {
     }
 
     static String deadLetterTopic(String topic, AbstractConfig settings) {
-        return settings.getString(DEAD_LETTER_TOPIC).isEmpty()
-                ? topic + ".dead-letters"
-                : settings.getString(DEAD_LETTER_TOPIC);
+        return deadLetterTopic(topic, settings.getString(DEAD_LETTER_TOPIC));
+    }
+
+    /** @param named empty for the default */
+    static String deadLetterTopic(String topic, String named) {
+        return named.isEmpty() ? topic + ".dead-letters" : named;
     }
 }

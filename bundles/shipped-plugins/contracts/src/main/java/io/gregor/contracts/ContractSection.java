@@ -1,5 +1,6 @@
 package io.gregor.contracts;
 
+import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.schemas.Layout;
 import io.gregor.api.schemas.Reading;
 import io.gregor.api.schemas.TypedRecords;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** A topic's contract in the file of {@code state:apply}. The contract there is whole: a part that it lacks is removed. Immutable. */
-record ContractSection(Function<String, Optional<AbstractConfig>> stored, TypedRecords typed) implements StateSection {
+record ContractSection(Function<String, Optional<AbstractConfig>> stored, TypedRecords typed, ClusterMetadata metadata)
+        implements StateSection {
     private static final String MODE = "mode";
     private static final String RULE = "rule";
     private static final String DEAD_LETTER_TOPIC = "dead-letter-topic";
@@ -85,8 +87,29 @@ record ContractSection(Function<String, Optional<AbstractConfig>> stored, TypedR
                     .stream()
                     .toList();
         }
-        Terms now = before.orElse(Terms.NONE);
         Terms wanted = read(section.get());
+        return Stream.concat(
+                        agreement(topic, wanted).stream(),
+                        setting(topic, before.orElse(Terms.NONE), wanted, section.get()).stream())
+                .toList();
+    }
+
+    /** A dead-letter topic that the file has made, to give it settings, must still agree to take the letters. */
+    private Optional<StateStep> agreement(String topic, Terms wanted) {
+        String target = ContractKeys.deadLetterTopic(topic, wanted.deadLetterTopic());
+        if (wanted.mode() != Mode.DEAD_LETTER
+                || metadata.topic(target).isEmpty()
+                || DeadLetterGuard.source(metadata, target).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(StateStep.of("topic:set", target, DeadLetterGuard.OF + "=" + topic)
+                .losing(
+                        target.equals(ContractKeys.deadLetterTopic(topic, ""))
+                                ? ""
+                                : "topic=" + target + " then serves only those who may read topic=" + topic));
+    }
+
+    private List<StateStep> setting(String topic, Terms now, Terms wanted, StateValue file) {
         boolean changesKey = !LayoutWords.isSame(now.key(), wanted.key());
         boolean changesValue = !LayoutWords.isSame(now.value(), wanted.value());
         StateStep bare = StateStep.of("contract:set", topic);
@@ -113,7 +136,7 @@ record ContractSection(Function<String, Optional<AbstractConfig>> stored, TypedR
                         .equals(now)) {
             return List.of();
         }
-        check(wanted, section.get());
+        check(wanted, file);
         return schemas.isEmpty()
                 ? List.of(common)
                 : IntStream.range(0, schemas.size())

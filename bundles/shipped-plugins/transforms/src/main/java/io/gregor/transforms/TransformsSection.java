@@ -129,6 +129,9 @@ record TransformsSection(Function<String, TopicRules> stored) implements StateSe
             json = json.with(
                     word, typed.get(word).map(StateValue::text).stream().toList());
         }
+        typed.get(KEEP_LAST).filter(count -> !count.text().matches("\\d+")).ifPresent(count -> {
+            throw count.wrong("it must be a number of characters");
+        });
         List<String> replacements = Stream.concat(
                         FLAGS.stream().filter(flag -> typed.get(flag)
                                 .filter(StateValue::isTrue)

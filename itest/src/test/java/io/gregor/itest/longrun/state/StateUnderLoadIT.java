@@ -64,7 +64,8 @@ class StateUnderLoadIT {
         String hello = Files.readString(GregorProcess.DISTRIBUTION.resolve("examples/Hello.java"));
         Folders.protect(Files.writeString(directory.resolve("Hello.java"), hello));
         Folders.protect(Files.writeString(
-                Files.createDirectory(directory.resolve("next")).resolve("Hello.java"),
+                Folders.protect(Files.createDirectory(directory.resolve("next")))
+                        .resolve("Hello.java"),
                 hello.replace("hello, ", "good day, ")));
         run(
                 1,

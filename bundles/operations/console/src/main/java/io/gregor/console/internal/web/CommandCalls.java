@@ -134,6 +134,10 @@ final class CommandCalls {
 
         @Override
         public <T> T throughRoute(CommandSpec command, List<String> words, Supplier<T> run) {
+            // A client that is interrupted logs out, and nothing else tells the node that it has left.
+            if (users.sessions().find(call.sessionKey()).isEmpty()) {
+                throw new IllegalArgumentException("not allowed to go on, because the session has ended");
+            }
             try {
                 return audit.change(command, call, rights, () -> words, same -> admitted(command, words, rights, run));
             } catch (Refusal | IOException refusal) {

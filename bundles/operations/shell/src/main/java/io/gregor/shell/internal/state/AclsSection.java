@@ -38,8 +38,10 @@ import org.apache.kafka.security.authorizer.AclEntry;
  *
  * @param present empty without an authorizer
  * @param syntax that of {@code acl:add}
+ * @param user the principal who applies the file, if ACLs decide what it may do
  */
-record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax) implements Section {
+record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, Optional<String> user)
+        implements Section {
     private static final String PRINCIPAL = "principal";
     private static final String OPERATION = "operation";
     private static final String RESOURCE = "resource";
@@ -184,9 +186,35 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax) i
                 .with("--" + HOST, who.host().equals(AclEntry.WILDCARD_HOST) ? List.of() : List.of(who.host()));
     }
 
+    /** What takes rights from the user who applies the file comes last, or he could not finish it. */
+    private void add(String name, List<AclBindingFilter> acls, FileValue origin, Plan plan) {
+        Map<Boolean, List<AclBindingFilter>> byLockOut =
+                acls.stream().collect(Collectors.partitioningBy(acl -> mayLockOut(name.equals("acl:add"), acl)));
+        steps(name, byLockOut.getOrDefault(false, List.of()), origin, plan).forEach(plan::add);
+        steps(name, byLockOut.getOrDefault(true, List.of()), origin, plan).stream()
+                .sorted(Comparator.comparing(step -> step.command().arguments().contains("cluster")))
+                .map(step -> new Step(
+                                Stage.OWN_RIGHTS,
+                                step.command()
+                                        .losing("principal=" + user.orElse("")
+                                                + " applies this file, and may not be allowed to apply the next one"),
+                                origin)
+                        .tentativeIf(true))
+                .forEach(plan::add);
+    }
+
+    private boolean mayLockOut(boolean adds, AclBindingFilter acl) {
+        String principal = acl.entryFilter().principal();
+        boolean isOfAll = principal.equals(AclEntry.WILDCARD_PRINCIPAL_STRING)
+                && acl.patternFilter().resourceType() == ResourceType.CLUSTER;
+        return user.filter(own -> isOfAll || own.equals(principal)).isPresent()
+                && adds == (acl.entryFilter().permissionType() == AclPermissionType.DENY);
+    }
+
     /** A denial is the first to come, and the last to go. */
-    private static void add(String name, List<AclBindingFilter> acls, FileValue origin, Plan plan) {
+    private static List<Step> steps(String name, List<AclBindingFilter> acls, FileValue origin, Plan plan) {
         boolean adds = name.equals("acl:add");
+        List<Step> steps = new ArrayList<>();
         grouped(acls).forEach((who, resources) -> {
             Map<Set<String>, List<String>> byOperations = new LinkedHashMap<>();
             resources.forEach((resource, operations) -> byOperations
@@ -206,10 +234,11 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax) i
                                     !adds && who.denies()
                                             ? "principal=" + who.principal() + " is no longer denied that"
                                             : "");
-                    plan.add(new Step(adds ? added : removed, command, origin)
+                    steps.add(new Step(adds ? added : removed, command, origin)
                             .tentativeIf(!adds && plan.has(Stage.GRANTS)));
                 }
             });
         });
+        return steps;
     }
 }

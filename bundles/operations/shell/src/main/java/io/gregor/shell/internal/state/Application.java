@@ -59,13 +59,24 @@ final class Application {
     Details run() {
         Plan plan = nextPlan();
         while (!open(plan).isEmpty()) {
-            runBatch(Review.of(plan, open(plan), runner).steps());
+            List<Step> open = open(plan);
+            List<StepRunner.Checked> checked = Review.of(plan, open, runner).steps();
+            runBatch(checked);
+            if (done.get(done.size() - 1).step().stage() == Stage.OWN_RIGHTS) {
+                // Nothing comes after these, and the user may no longer be allowed to compare.
+                return result(plan);
+            }
+            allowRepeatIfReordered(open, checked);
             plan = nextPlan();
         }
         if (!plan.steps().isEmpty()) {
             Step step = plan.steps().get(0);
             throw stop(1, step.origin().place() + ": the cluster still differs after " + step.line(), plan.steps());
         }
+        return result(plan);
+    }
+
+    private Details result(Plan plan) {
         String summary = done.isEmpty() ? "nothing was changed" : "applied: commands=" + done.size();
         return new Review(plan, done)
                 .result(List.of(), summary, !plan.obstacles().isEmpty());
@@ -90,6 +101,15 @@ final class Application {
         return plan.steps().stream()
                 .filter(step -> !identities.contains(step.identity()))
                 .toList();
+    }
+
+    /** A rule that has run before its turn may need the same command again, to get its place among the others. */
+    private void allowRepeatIfReordered(List<Step> planned, List<StepRunner.Checked> run) {
+        if (!planned.equals(run.stream().map(StepRunner.Checked::step).toList())) {
+            run.stream()
+                    .filter(one -> one.step().stage() == Stage.RULES && one.isHarmless())
+                    .forEach(one -> identities.remove(one.step().identity()));
+        }
     }
 
     private void runBatch(List<StepRunner.Checked> checked) {
@@ -122,13 +142,21 @@ final class Application {
         }
     }
 
-    /** Plugins come alone, and first those that have passed their check, such as a library that the others import. */
+    /**
+     * Plugins come alone, and first those that have passed their check, such as a library that the others import. Topics come alone
+     * if a rule waits for one, so that the plugins compare their rules with the topics that then exist.
+     */
     private static List<StepRunner.Checked> batch(List<StepRunner.Checked> all) {
         List<StepRunner.Checked> plugins =
                 all.stream().filter(one -> one.step().stage() == Stage.PLUGINS).toList();
         List<StepRunner.Checked> passed =
                 plugins.stream().filter(one -> one.refusal().isEmpty()).toList();
-        return Stream.of(passed, plugins, all)
+        boolean awaitsTopic = all.stream()
+                .anyMatch(one -> one.step().stage() == Stage.RULES && one.step().check() == Step.Check.IMPOSSIBLE);
+        List<StepRunner.Checked> topics = all.stream()
+                .filter(one -> awaitsTopic && one.step().stage() == Stage.TOPICS)
+                .toList();
+        return Stream.of(passed, plugins, topics, all)
                 .filter(some -> !some.isEmpty())
                 .findFirst()
                 .orElseThrow();

@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.network.ListenerName;
 
@@ -91,6 +90,7 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
 
     @Override
     public void compare(FileValue typed, Plan plan) {
+        survey.waitingListeners().forEach(plan::note);
         Map<String, FileValue> wanted = new LinkedHashMap<>();
         typed.children().forEach((name, value) -> {
             if (!name.matches("[\\w-]+")) {
@@ -124,7 +124,12 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
     /** A listener that the brokers also have by themselves goes back to them, and is not closed. */
     private void prune(ClusterListener listener, Stage stage, FileValue origin, Plan plan) {
         if (listener.entry().isPresent() && !survey.isOwnListener(listener.name())) {
-            plan.add(step(stage, StateStep.of("listener:remove", listener.name()), origin, plan));
+            String loss = stage == Stage.LISTENERS
+                    ? "listener=" + listener.name()
+                            + " closes first, and the one that takes its port may demand less, or fail to open"
+                    : "";
+            plan.add(
+                    step(stage, StateStep.of("listener:remove", listener.name()).losing(loss), origin, plan));
         } else if (survey.lacksBroker()) {
             plan.cannotApply(origin, "listener=" + listener.name() + " is pruned only while all brokers answer");
         } else {
@@ -155,15 +160,20 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         }
         Values.Difference difference = settings(listener).compare(spelled(listener, wanted.child(SETTINGS)), plan);
         boolean isNew = address.isPresent() && listener.entry().isEmpty();
-        boolean waits = NodeKeys.waitForPlugin(difference.set().keySet(), plan)
-                || plan.steps().stream().anyMatch(ListenersSection::mayMakeWay);
+        boolean needsEarlier = NodeKeys.waitForPlugin(difference.set().keySet(), plan)
+                || plan.steps().stream().anyMatch(ListenersSection::setsSecurity);
+        boolean needsPort = plan.steps().stream().anyMatch(ListenersSection::freesPort);
         Predicate<String> isPlain = Predicate.not(Values::isThreadCount);
+        // Its stores are read on a free port, before another listener is closed for it.
+        Optional<StateStep> trial = Optional.of(adding(listener, wanted, "127.0.0.1:0", difference.pairs(isPlain)))
+                .filter(command -> isNew && needsPort && !needsEarlier && !survey.isOwnListener(listener.name()));
         (isNew
-                        ? Optional.of(adding(listener, wanted, difference.pairs(isPlain)))
+                        ? Optional.of(adding(listener, wanted, address.get(), difference.pairs(isPlain)))
                         : changing(listener, wanted, difference, plan))
                 .ifPresent(command -> plan.add(step(Stage.LISTENERS, command, wanted, plan)
                         .hiding(difference.secrets())
-                        .tentativeIf(waits)));
+                        .tentativeIf(needsEarlier || needsPort)
+                        .tried(trial)));
         difference
                 .setting(Values::isThreadCount, "listener:set", listener.name())
                 .ifPresent(command -> plan.add(step(Stage.LISTENERS, command.with("--stepwise", true), wanted, plan)
@@ -183,12 +193,16 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         }
     }
 
-    /** Whether a step frees a port, or sets a default that a listener's security may need. */
-    private static boolean mayMakeWay(Step step) {
-        return (step.stage() == Stage.LISTENERS || step.stage() == Stage.SETTINGS)
+    private static boolean freesPort(Step step) {
+        return step.stage() == Stage.LISTENERS
                 && (step.command().command().matches("listener:remove|config:unset")
-                        || step.command().arguments().stream()
-                                .anyMatch(word -> word.matches("(?s)(address=|ssl\\.|sasl\\.).*")));
+                        || step.command().arguments().stream().anyMatch(word -> word.startsWith(ADDRESS + "=")));
+    }
+
+    /** Whether a step sets a default that a listener's security may need. */
+    private static boolean setsSecurity(Step step) {
+        return step.stage() == Stage.SETTINGS
+                && step.command().arguments().stream().anyMatch(word -> word.matches("(?s)(ssl|sasl)\\..*"));
     }
 
     private static Map<String, FileValue> spelled(ClusterListener listener, FileValue settings) {
@@ -217,20 +231,24 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         }
     }
 
-    private static StateStep adding(ClusterListener listener, FileValue wanted, List<String> settings) {
-        return StateStep.of(
-                        "listener:add", listener.name(), wanted.child(ADDRESS).text())
+    private StateStep adding(ClusterListener listener, FileValue wanted, String address, List<String> settings) {
+        String weakening = wanted.get(PROTOCOL)
+                .flatMap(protocol -> survey.weakening(listener.name(), ListenerEntry.port(address), protocol.text()))
+                .orElse("");
+        boolean isOnTrial = !wanted.get(ADDRESS).map(StateValue::text).equals(Optional.of(address));
+        return StateStep.of("listener:add", listener.name(), address)
                 .with(
                         "--protocol",
                         wanted.get(PROTOCOL).map(StateValue::text).stream().toList())
                 .with(
                         "--advertised",
-                        wanted.get(ADVERTISED).map(StateValue::text).stream().toList())
+                        wanted.get(ADVERTISED).filter(typed -> !isOnTrial).map(StateValue::text).stream()
+                                .toList())
                 .with("--set", settings)
                 .losing(
                         listener.isDecided()
                                 ? "listener=" + listener.name() + " was closed for good, and opens again"
-                                : "");
+                                : weakening);
     }
 
     private static Optional<StateStep> changing(
@@ -248,16 +266,12 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         }
         next.entrySet().removeIf(part -> part.getValue().equals(now.get(part.getKey())));
         String before = now.getOrDefault(PROTOCOL, "");
-        boolean isWeaker = Stream.of("SSL", "SASL")
-                .anyMatch(layer -> before.contains(layer)
-                        && !next.getOrDefault(PROTOCOL, before).contains(layer));
+        Optional<String> weakening = Protocols.weakening(listener.name(), before, next.getOrDefault(PROTOCOL, before));
         Values.Difference all =
                 new Values.Difference(difference.from(), new TreeMap<>(difference.set()), difference.unset(), Set.of());
         all.set().putAll(next);
         return all.setting(Predicate.not(Values::isThreadCount), "listener:set", listener.name())
-                .map(command -> isWeaker
-                        ? command.losing("listener=" + listener.name() + " no longer demands " + before)
-                        : command);
+                .map(command -> weakening.map(command::losing).orElse(command));
     }
 
     /** Returns a part as the command would store it. */

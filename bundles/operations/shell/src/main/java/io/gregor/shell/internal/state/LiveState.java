@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.image.TopicsImage;
 
 /** The cluster at one moment, as the sections of the file. Owned by the thread that runs the command. */
-record LiveState(Caller caller, List<Section> sections, PluginParts plugins) {
+record LiveState(Caller caller, List<Section> sections, PluginParts plugins, TopicsImage topics) {
     private List<String> names() {
         return sections.stream().map(Section::name).toList();
     }
@@ -56,7 +57,19 @@ record LiveState(Caller caller, List<Section> sections, PluginParts plugins) {
         if (file.isEmpty()) {
             throw file.wrong("it is empty; state:export writes a file to begin with");
         }
-        Plan plan = new Plan(options);
+        Plan plan = new Plan(options, isReassigning());
+        if (plan.prunes()) {
+            file.children().values().stream()
+                    .filter(section -> section.content() == null)
+                    .findFirst()
+                    .ifPresent(bare -> {
+                        throw bare.wrong(
+                                "it has no value, as in a file that is cut off; write {} or [] to prune all of it");
+                    });
+        }
+        if (plan.prunes() && file.get("plugins").isPresent()) {
+            plan.needed().addAll(plugins.keepingRules(topics.topicsByName().keySet(), file.child("topics")));
+        }
         List<PluginParts.Part> parts = plugins.sections(false, names());
         sections.stream().filter(PluginsSection.class::isInstance).forEach(section -> compare(section, file, plan));
         plugins.requireKnown(
@@ -74,6 +87,12 @@ record LiveState(Caller caller, List<Section> sections, PluginParts plugins) {
             }
         }
         return plan;
+    }
+
+    private boolean isReassigning() {
+        return topics.topicsById().values().stream()
+                .flatMap(topic -> topic.partitions().values().stream())
+                .anyMatch(partition -> partition.addingReplicas.length > 0);
     }
 
     private void compare(Section section, FileValue file, Plan plan) {

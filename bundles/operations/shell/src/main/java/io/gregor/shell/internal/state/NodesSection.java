@@ -2,12 +2,14 @@ package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
 import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shared.listener.ListenerEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
@@ -15,6 +17,7 @@ import org.apache.kafka.image.MetadataImage;
 /** The settings of single nodes, among them the listeners that one node has stored. Immutable. */
 record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implements Section {
     private static final String SETTINGS = "settings";
+    private static final Pattern LISTENER = Pattern.compile("(?<key>[^=]+)=(?<protocol>\\w+)://(?<address>\\S+).*");
 
     @Override
     public String name() {
@@ -88,9 +91,27 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
                 || NodeKeys.waitForPlugin(difference.set().keySet(), plan);
         boolean isHere = node == keys.current().fixed().nodeId();
         // A listener of a node goes before the cluster's is pruned, and after the cluster has taken it over.
-        NodeKeys.addSteps(difference, plan, command -> new Step(Stage.NODES, reopening(command, own), wanted)
-                .on(isHere && survey.nodeIds().size() == 1 ? Step.HERE : node)
-                .tentativeIf(waits || plan.steps().stream().anyMatch(earlier -> earlier.node() == node)));
+        NodeKeys.addSteps(
+                difference, plan, command -> new Step(Stage.NODES, weakening(node, reopening(command, own)), wanted)
+                        .on(isHere && survey.nodeIds().size() == 1 ? Step.HERE : node)
+                        .tentativeIf(waits || plan.steps().stream().anyMatch(earlier -> earlier.node() == node)));
+    }
+
+    /** A listener that a node stores may replace one of its file, or take that one's port. */
+    private StateStep weakening(int node, StateStep command) {
+        return command.arguments().stream()
+                .map(LISTENER::matcher)
+                .filter(pair -> pair.matches() && ListenerLayoutKeys.isOfNode(pair.group("key")))
+                .flatMap(pair -> survey
+                        .facts(node)
+                        .flatMap(facts -> facts.weakening(
+                                ListenerLayoutKeys.listener(pair.group("key")),
+                                ListenerEntry.port(pair.group("address")),
+                                pair.group("protocol")))
+                        .stream())
+                .findFirst()
+                .map(command::losing)
+                .orElse(command);
     }
 
     /** A node's stored listener may hide one of its file that has less security, or keep it closed. */

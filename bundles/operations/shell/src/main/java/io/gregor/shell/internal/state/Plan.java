@@ -15,15 +15,23 @@ import java.util.stream.Stream;
 /** What the sections have found when they compared a file with the cluster. Owned by the thread that runs the command. */
 final class Plan {
     private final ParsedArguments options;
+    private final boolean isReassigning;
     private final Map<Stage, List<Step>> steps = new EnumMap<>(Stage.class);
     private final Set<String> obstacles = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> arriving = new TreeSet<>();
     private final Set<String> leaving = new TreeSet<>();
+    private final Set<String> needed = new TreeSet<>();
 
     /** @param options those of {@code state:diff} or {@code state:apply} */
-    Plan(ParsedArguments options) {
+    Plan(ParsedArguments options, boolean isReassigning) {
         this.options = options;
+        this.isReassigning = isReassigning;
+    }
+
+    /** Whether replicas of any partition are moving. */
+    boolean isReassigning() {
+        return isReassigning;
     }
 
     boolean prunes() {
@@ -83,5 +91,10 @@ final class Plan {
     /** The symbolic names of the plugins that the steps remove. */
     Set<String> leaving() {
         return leaving;
+    }
+
+    /** The symbolic names of the plugins whose rules stay on a topic, so that no step makes way for their removal. */
+    Set<String> needed() {
+        return needed;
     }
 }

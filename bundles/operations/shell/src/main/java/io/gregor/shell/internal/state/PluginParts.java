@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,6 +87,17 @@ final class PluginParts {
         return parts.stream()
                 .filter(part -> part.isOfTopics() == isOfTopics && names.add(part.name()))
                 .toList();
+    }
+
+    /** Returns the plugins that have rules on one of these topics which {@code --prune} leaves alone, since the file lacks it. */
+    Set<String> keepingRules(Set<String> topics, FileValue named) {
+        return parts.stream()
+                .filter(part -> part.isOfTopics()
+                        && topics.stream()
+                                .anyMatch(topic -> !named.children().containsKey(topic)
+                                        && !part.export(topic).isEmpty()))
+                .map(Part::plugin)
+                .collect(Collectors.toSet());
     }
 
     /** Refuses a key of a topic or of the whole file that is none of these, and that no plugin offers or is about to. */

@@ -88,7 +88,8 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, Plugins plugin
                         .orElse(StateStep.of("plugin:remove", name))
                         .with("--cluster", true)
                         .losing("whatever plugin=" + name + " guards is no longer guarded by it");
-                plan.add(new Step(Stage.PLUGIN_REMOVALS, plan.passing(command, "--skip"), typed).tentativeIf(true));
+                plan.add(new Step(Stage.PLUGIN_REMOVALS, plan.passing(command, "--skip"), typed)
+                        .tentativeIf(!plan.needed().contains(name)));
                 plan.leaving().add(name);
             }
         }

@@ -2,6 +2,7 @@ package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
 import io.gregor.api.shell.StateValue;
+import io.gregor.shell.internal.quota.QuotaPrecedence;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +53,9 @@ record QuotasSection(ClientQuotasImage quotas) implements Section {
                     .forEach((type, name) -> words.put(
                             WORDS.getOrDefault(type, type) + (name == null ? DEFAULTS : ""),
                             name == null ? true : name));
-            all.put(words, values.quotas());
+            if (!words.containsValue(QuotaPrecedence.DEFAULT)) {
+                all.put(words, values.quotas());
+            }
         });
         return all.entrySet().stream()
                 .sorted(Comparator.comparing(one -> one.getKey().toString()))
@@ -60,8 +63,18 @@ record QuotasSection(ClientQuotasImage quotas) implements Section {
                         Map.Entry::getKey, Map.Entry::getValue, (one, same) -> one, LinkedHashMap::new));
     }
 
+    /** Kafka's tools can give a quota to a client that is really named so. The commands take that name for the default. */
+    private void noteUnnamable(Consumer<String> notes) {
+        if (quotas.entities().keySet().stream()
+                .anyMatch(entity -> entity.entries().containsValue(QuotaPrecedence.DEFAULT))) {
+            notes.accept("a quota for the literal name " + QuotaPrecedence.DEFAULT
+                    + " is left out, and is no default; kafka-configs.sh deletes it");
+        }
+    }
+
     @Override
     public Object export(Consumer<String> notes) {
+        noteUnnamable(notes);
         List<Object> entries = new ArrayList<>();
         stored().forEach((entity, values) -> {
             Map<String, Object> entry = new LinkedHashMap<>(entity);
@@ -79,6 +92,7 @@ record QuotasSection(ClientQuotasImage quotas) implements Section {
     public void compare(FileValue wanted, Plan plan) {
         Map<Map<String, Object>, Map<String, Double>> stored = stored();
         Map<Map<String, Object>, FileValue> named = new HashMap<>();
+        noteUnnamable(plan::note);
         for (FileValue entry : wanted.items()) {
             Map<String, Object> entity = entity(entry);
             FileValue earlier = named.put(entity, entry);
@@ -117,7 +131,10 @@ record QuotasSection(ClientQuotasImage quotas) implements Section {
         Map<String, Object> entity = new TreeMap<>(Comparator.reverseOrder());
         for (String word : WORDS.values()) {
             entry.get(word).ifPresent(name -> entity.put(word, name.text()));
-            entry.get(word + DEFAULTS).filter(StateValue::isTrue).ifPresent(flag -> entity.put(word + DEFAULTS, true));
+            if (entity.remove(word, QuotaPrecedence.DEFAULT)
+                    || entry.get(word + DEFAULTS).filter(StateValue::isTrue).isPresent()) {
+                entity.put(word + DEFAULTS, true);
+            }
         }
         if (entity.isEmpty() || KEYS.stream().noneMatch(entry.children()::containsKey)) {
             throw entry.wrong("an entry needs a user, a client or an ip, and a quota such as producer_byte_rate");

@@ -29,7 +29,26 @@ record Review(Plan plan, List<StepRunner.Checked> steps) {
             }
             checked.add(runner.check(step));
         }
-        return new Review(plan, checked);
+        return new Review(plan, protectingFirst(checked));
+    }
+
+    /**
+     * Lets the rules that lift nothing pass one that does. They may take over what it stops hiding, as when a field moves between
+     * two masks.
+     */
+    private static List<StepRunner.Checked> protectingFirst(List<StepRunner.Checked> checked) {
+        List<StepRunner.Checked> ordered = new ArrayList<>();
+        int firstLoss = -1;
+        for (StepRunner.Checked one : checked) {
+            boolean isRule = one.step().stage() == Stage.RULES;
+            if (isRule && firstLoss >= 0 && one.isHarmless()) {
+                ordered.add(firstLoss++, one);
+            } else {
+                firstLoss = isRule && firstLoss < 0 && !one.losses().isEmpty() ? ordered.size() : firstLoss;
+                ordered.add(one);
+            }
+        }
+        return ordered;
     }
 
     /** A step's command, and a comment for each thing that is known of it. */

@@ -19,7 +19,9 @@ enum Stage {
     REMOVALS,
     /** A low default quota also throttles the shell. */
     QUOTAS,
-    PLUGIN_REMOVALS;
+    PLUGIN_REMOVALS,
+    /** The ACLs that take rights from the user who applies the file. */
+    OWN_RIGHTS;
 
     boolean changesCode() {
         return this == PLUGINS || this == PLUGIN_REMOVALS;

@@ -7,6 +7,8 @@ import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.payload.JsonPayload;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.DeclaredCommand;
@@ -67,6 +69,9 @@ public final class StateCalls implements PeerOperation {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Plugins plugins;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<TransportView> transports = List.of();
 
     /** A command that changes a node's own settings. The names of the components are the protocol. Immutable. */
     record Order(String command, List<String> words, String who, String source, boolean isOwner, boolean mayAlter) {}
@@ -180,6 +185,10 @@ public final class StateCalls implements PeerOperation {
         return operation.equals(RUN);
     }
 
+    private List<String> waitingListeners() {
+        return transports.stream().flatMap(view -> Waiting.names(view).stream()).toList();
+    }
+
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
         return switch (operation) {
@@ -187,7 +196,7 @@ public final class StateCalls implements PeerOperation {
                 plugins()
                         .digests()
                         .thenApply(digests -> JsonPayload.write(
-                                Survey.Facts.of(digests, settings.current().layout())));
+                                Survey.Facts.of(digests, settings.current().layout(), waitingListeners())));
             case TURN -> CompletableFuture.completedFuture(JsonPayload.write(hasTurn.get()));
             default ->
                 CompletableFuture.completedFuture(JsonPayload.write(run(JsonPayload.read(payload, Order.class))));

@@ -92,9 +92,12 @@ public final class StateReader {
                                 command("topic:replicas").isPresent()),
                         new AclsSection(
                                 Optional.of(acls).filter(present -> hasAuthorizer),
-                                Syntax.of(command("acl:add").orElseThrow().spec())),
+                                Syntax.of(command("acl:add").orElseThrow().spec()),
+                                caller.context()
+                                        .map(context -> context.principal().toString())),
                         new QuotasSection(image.clientQuotas())),
-                plugins);
+                plugins,
+                image.topics());
     }
 
     /** Finds a command of the shell or of a plugin. */

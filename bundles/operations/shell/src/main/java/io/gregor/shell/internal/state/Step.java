@@ -4,6 +4,7 @@ import io.gregor.api.shell.StateStep;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.text.Printable;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,8 +15,16 @@ import java.util.stream.Stream;
  * @param node the node that must run it, or {@link #HERE}
  * @param secrets those of its words that are not shown, each of the form {@code KEY=VALUE}
  * @param origin what the file says about its subject
+ * @param trial a command that must pass its dry run now, where that of the step itself has to wait for an earlier step
  */
-record Step(Stage stage, StateStep command, FileValue origin, Check check, int node, Set<String> secrets) {
+record Step(
+        Stage stage,
+        StateStep command,
+        FileValue origin,
+        Check check,
+        int node,
+        Set<String> secrets,
+        Optional<StateStep> trial) {
     static final int HERE = -1;
 
     private static final int LONGEST_WORD = 200;
@@ -31,7 +40,7 @@ record Step(Stage stage, StateStep command, FileValue origin, Check check, int n
     }
 
     Step(Stage stage, StateStep command, FileValue origin) {
-        this(stage, command, origin, Check.DECISIVE, HERE, Set.of());
+        this(stage, command, origin, Check.DECISIVE, HERE, Set.of(), Optional.empty());
     }
 
     Step tentativeIf(boolean dependsOnEarlierStep) {
@@ -42,16 +51,20 @@ record Step(Stage stage, StateStep command, FileValue origin, Check check, int n
         return isNew ? with(Check.IMPOSSIBLE) : this;
     }
 
-    private Step with(Check next) {
-        return new Step(stage, command, origin, next, node, secrets);
+    Step with(Check next) {
+        return new Step(stage, command, origin, next, node, secrets, trial);
     }
 
     Step on(int nodeId) {
-        return new Step(stage, command, origin, check, nodeId, secrets);
+        return new Step(stage, command, origin, check, nodeId, secrets, trial);
     }
 
     Step hiding(Set<String> words) {
-        return new Step(stage, command, origin, check, node, words);
+        return new Step(stage, command, origin, check, node, words, trial);
+    }
+
+    Step tried(Optional<StateStep> substitute) {
+        return new Step(stage, command, origin, check, node, secrets, substitute);
     }
 
     /** What is equal for two steps that do the same. */

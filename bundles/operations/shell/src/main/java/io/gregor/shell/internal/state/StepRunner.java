@@ -21,6 +21,11 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
      * @param refusal why its dry run has failed; empty if it has passed, or was not possible
      */
     record Checked(Step step, List<String> warnings, List<String> losses, String refusal) {
+        /** Whether its dry run has passed, and has found nothing to lose. */
+        boolean isHarmless() {
+            return step.check() != Step.Check.IMPOSSIBLE && refusal.isEmpty() && losses.isEmpty();
+        }
+
         /** Whether it would fail whatever runs before it. */
         boolean isRefused() {
             return !refusal.isEmpty() && (step.check() == Step.Check.DECISIVE || refusal.contains("not allowed to "));
@@ -28,6 +33,16 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
     }
 
     Checked check(Step step) {
+        String refusal = step.trial()
+                .map(trial ->
+                        dryRun(new Step(step.stage(), trial, step.origin())).refusal())
+                .orElse("");
+        return refusal.isEmpty()
+                ? dryRun(step)
+                : new Checked(step.with(Step.Check.DECISIVE), List.of(), List.of(), refusal);
+    }
+
+    private Checked dryRun(Step step) {
         Outcome outcome = Outcome.NONE;
         String refusal = "";
         try {

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.state;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shared.listener.ListenerLayout;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,20 +29,40 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
      * @param ownKeys the stored keys that people have set for the node, and that are no copies
      * @param ownLists the values of those that are lists of listeners, since the stored ones include the cluster's
      * @param ownListeners the listeners that it would have without the cluster's
+     * @param listeners those that it should have, by name
+     * @param waiting the names of those that cannot open
      */
     record Facts(
             Map<String, String> plugins,
             List<String> ownKeys,
             Map<String, String> ownLists,
-            List<String> ownListeners) {
-        static Facts of(Map<String, String> plugins, ListenerLayout layout) {
+            List<String> ownListeners,
+            Map<String, ListenerEntry> listeners,
+            List<String> waiting) {
+        static Facts of(Map<String, String> plugins, ListenerLayout layout, List<String> waiting) {
+            Map<String, ListenerEntry> listeners = new TreeMap<>();
+            layout.lists()
+                    .names()
+                    .forEach(name -> layout.lists().entry(name).ifPresent(one -> listeners.put(name, one)));
             Map<String, String> lists = new TreeMap<>(layout.own());
             lists.keySet().retainAll(ListenerLayoutKeys.LISTS);
             return new Facts(
                     plugins,
                     List.copyOf(layout.own().keySet()),
                     lists,
-                    List.copyOf(layout.beneathCluster().names()));
+                    List.copyOf(layout.beneathCluster().names()),
+                    listeners,
+                    waiting);
+        }
+
+        /** Says so if a listener with this protocol would take the name or the port of one that demands more. */
+        Optional<String> weakening(String name, String port, String protocol) {
+            return listeners.entrySet().stream()
+                    .filter(one -> one.getKey().equalsIgnoreCase(name)
+                            || ListenerEntry.port(one.getValue().address()).equals(port))
+                    .flatMap(one ->
+                            Protocols.weakening(one.getKey(), one.getValue().protocol(), protocol).stream())
+                    .findFirst();
         }
 
         /** Returns those of the node's stored values that people have set. */
@@ -88,6 +109,23 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
     /** Whether a broker has a listener of this name from its file or its own shell. */
     boolean isOwnListener(String name) {
         return ofBrokers().anyMatch(facts -> facts.ownListeners().contains(name));
+    }
+
+    /** As {@link Facts#weakening}, on any broker. */
+    Optional<String> weakening(String name, String port, String protocol) {
+        return ofBrokers()
+                .flatMap(facts -> facts.weakening(name, port, protocol).stream())
+                .findFirst();
+    }
+
+    /** A line for each listener that is set, but cannot open. */
+    List<String> waitingListeners() {
+        return nodeIds().stream()
+                .flatMap(node -> facts(node).stream()
+                        .flatMap(facts -> facts.waiting().stream())
+                        .map(name ->
+                                "listener=" + name + " is set, but waits on node=" + node + "; listener:list says why"))
+                .toList();
     }
 
     SortedSet<String> pluginNames() {

@@ -7,6 +7,7 @@ import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shared.topics.StateTopics;
 import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.topic.TopicChange;
+import io.gregor.shell.internal.topic.TopicUse;
 import io.gregor.shell.internal.topic.Topics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -187,6 +188,7 @@ final class TopicsSection implements Section {
             }
         });
         Values.Difference difference = present.compare(wanted.children(), plan);
+        difference.unset().remove(TopicUse.DEAD_LETTERS_OF); // it belongs to the contract of another topic
         if (difference.unset().removeIf(key -> !present.isVisible().test(key, ""))) {
             plan.note(
                     "topic=" + topic

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.network.SocketServerConfigs;
+import org.apache.kafka.server.config.QuotaConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,13 @@ record Values(
         Function<String, @Nullable Object> inherited) {
     /** Stands in the file for a value that is hidden. */
     static final String LEAVE = "(leave as it is)";
+
+    /** What {@code kafka-reassign-partitions.sh --throttle} sets. */
+    private static final Set<String> THROTTLES = Set.of(
+            QuotaConfig.LEADER_REPLICATION_THROTTLED_RATE_CONFIG,
+            QuotaConfig.FOLLOWER_REPLICATION_THROTTLED_RATE_CONFIG,
+            QuotaConfig.LEADER_REPLICATION_THROTTLED_REPLICAS_CONFIG,
+            QuotaConfig.FOLLOWER_REPLICATION_THROTTLED_REPLICAS_CONFIG);
 
     /**
      * What must change.
@@ -95,7 +104,7 @@ record Values(
                     plan.cannotApply(
                             typed, "it is secret, and the cluster lacks it; give its value, or a reference to it");
                 }
-            } else if (present != null && !isVisible.test(key, present)) {
+            } else if (present != null && !isVisible.test(key, present) && !isVisible.test(key, value)) {
                 plan.note(
                         typed.place() + " key=" + key + " has a hidden value, which is neither compared nor replaced");
             } else if (!value.equals(present)) {
@@ -108,6 +117,9 @@ record Values(
         if (plan.prunes()) {
             difference.unset().addAll(stored.keySet());
             difference.unset().removeAll(wanted.keySet());
+            if (plan.isReassigning() && difference.unset().removeIf(THROTTLES::contains)) {
+                plan.note("replication throttles are not pruned while replicas move");
+            }
         }
         return difference;
     }
@@ -132,6 +144,18 @@ record Values(
                 && !after.equalsIgnoreCase("required")) {
             return Optional.of(key + " no longer demands a certificate of clients");
         }
-        return Optional.empty();
+        if (key.equals(SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG)) {
+            return Protocols.weakening(before, after);
+        }
+        return lostSecret(key, value);
+    }
+
+    /** No file brings a hidden value back. A reference that is gone stops whatever needs it, such as a mask that hashes. */
+    private Optional<String> lostSecret(String key, @Nullable String value) {
+        String present = stored.get(key);
+        boolean isSecret = present != null && !isVisible.test(key, "any value");
+        return isSecret && (value == null || !isVisible.test(key, value) || !isVisible.test(key, present))
+                ? Optional.of("the secret in key=" + key + (value == null ? " is deleted" : " is replaced"))
+                : Optional.empty();
     }
 }

@@ -26,9 +26,11 @@ import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.image.TopicImage;
 
 /** What a topic holds and who uses it. It names only what the caller may describe. Owned by the thread that runs the command. */
-final class TopicUse {
+public final class TopicUse {
     private static final long RECENT_MS = 60_000;
-    private static final String DEAD_LETTERS_OF = "filter.contracts-dead-letters.of";
+    /** Marks a dead-letter topic. */
+    public static final String DEAD_LETTERS_OF = "filter.contracts-dead-letters.of";
+
     private static final String CONTRACT_MODE = "filter.contracts.mode";
     private static final String CONTRACT_DEAD_LETTERS = "filter.contracts.dead.letter.topic";
 

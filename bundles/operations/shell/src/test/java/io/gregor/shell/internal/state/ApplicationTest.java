@@ -57,7 +57,7 @@ public class ApplicationTest {
         Invocation call = new Invocation(
                 SectionsTest.syntax(StateCommands.class, "state:apply").read(words), new Caller("root"), out, out);
         Supplier<Plan> planner = () -> {
-            Plan plan = new Plan(call);
+            Plan plan = new Plan(call, false);
             wanted.stream()
                     .filter(step -> !added.containsAll(step.command().arguments()))
                     .forEach(plan::add);
@@ -119,6 +119,21 @@ public class ApplicationTest {
 
         apply(steps, "--yes");
         assertThat(added).containsExactly("a", "b");
+    }
+
+    @Test
+    void aRuleThatProtectsRunsBeforeOneThatLifts() {
+        losses.put("weaker", () -> true);
+
+        apply(
+                List.of(
+                        step(Stage.RULES, "first"),
+                        step(Stage.RULES, "weaker"),
+                        step(Stage.RULES, "successor"),
+                        step(Stage.GRANTS, "reader")),
+                "--yes");
+
+        assertThat(added).containsExactly("first", "successor", "weaker", "reader");
     }
 
     @Test

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gregor.api.shell.StateStep;
+import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shell.internal.acl.AclCommands;
 import io.gregor.shell.internal.command.CommandSpecs;
 import io.gregor.shell.internal.command.Syntax;
 import io.gregor.shell.internal.output.Json;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +19,15 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.image.ClientQuotaImage;
+import org.apache.kafka.image.ClientQuotasImage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SectionsTest {
     static Syntax syntax(Class<?> commands, String name) {
@@ -32,8 +39,11 @@ class SectionsTest {
     }
 
     static Plan plan(String... options) {
-        return new Plan(syntax(StateCommands.class, "state:apply")
-                .read(Stream.concat(Stream.of("c.yaml"), Stream.of(options)).toArray(String[]::new)));
+        return new Plan(
+                syntax(StateCommands.class, "state:apply")
+                        .read(Stream.concat(Stream.of("c.yaml"), Stream.of(options))
+                                .toArray(String[]::new)),
+                true);
     }
 
     static FileValue file(String json) {
@@ -47,7 +57,8 @@ class SectionsTest {
     }
 
     private static AclsSection acls(AclBinding... present) {
-        return new AclsSection(Optional.of(() -> Set.of(present)), syntax(AclCommands.class, "acl:add"));
+        return new AclsSection(
+                Optional.of(() -> Set.of(present)), syntax(AclCommands.class, "acl:add"), Optional.of("User:deploy"));
     }
 
     private static AclBinding read(String principal, String topic, String host, AclPermissionType permission) {
@@ -143,6 +154,80 @@ class SectionsTest {
                 .isThrownBy(() -> section.compare(
                         file("[\n{'principal': 'bob', 'operation': 'READ', 'resource': 'topic:a'}]"), plan))
                 .withMessageStartingWith("file=c.yaml line=2: principal=bob must have its type");
+    }
+
+    @Test
+    void theUsersOwnRightsGoLastAndNeedYes() {
+        Plan plan = plan("--prune");
+
+        acls(read("User:deploy", "a", "*", AclPermissionType.ALLOW), read("User:old", "b", "*", AclPermissionType.DENY))
+                .compare(file("[]"), plan);
+
+        assertThat(lines(plan))
+                .containsExactly("acl:remove User:old READ topic:b --deny !", "acl:remove User:deploy READ topic:a !");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    ${a}  | {}                 | config:unset secret !
+                    ${a}  | {'secret': 'text'} | config:set 'secret=[hidden]' !
+                    text  | {'secret': '${a}'} | config:set 'secret=${a}' !
+                    ${a}  | {'secret': '${b}'} | config:set 'secret=${b}'
+                    """)
+    void aSecretThatIsLostNeedsYes(String stored, String wanted, String line) {
+        Plan plan = plan("--prune");
+        Values values = new Values(Map.of("secret", stored), (key, value) -> value.startsWith("$"), key -> null);
+
+        NodeKeys.addSteps(
+                values.compare(file(wanted).children(), plan),
+                plan,
+                command -> new Step(Stage.NODES, command, file("{}")));
+
+        assertThat(lines(plan)).containsExactly(line);
+    }
+
+    @Test
+    void aThrottleStaysWhileReplicasMove() {
+        Values values = new Values(
+                Map.of("leader.replication.throttled.rate", "1", "other", "1"), (key, value) -> true, key -> null);
+
+        assertThat(values.compare(Map.of(), plan("--prune")).unset()).containsExactly("other");
+    }
+
+    @Test
+    void aListenerThatTakesTheNameOrThePortOfASecuredOneIsWeaker() {
+        Survey.Facts facts = new Survey.Facts(
+                Map.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                Map.of("USERS", new ListenerEntry("SASL_SSL", ":9094", "")),
+                List.of());
+
+        assertThat(facts.weakening("users", "9095", "SSL")).contains("listener=USERS no longer demands SASL_SSL");
+        assertThat(facts.weakening("OPEN", "9094", "plaintext")).isPresent();
+        assertThat(facts.weakening("OPEN", "9095", "PLAINTEXT")).isEmpty();
+        assertThat(facts.weakening("USERS", "9095", "SASL_SSL")).isEmpty();
+        assertThat(Protocols.weakening("A:SSL, B:PLAINTEXT", "a:plaintext,B:SSL"))
+                .contains("listener=A no longer demands SSL");
+    }
+
+    @Test
+    void aQuotaForTheNameDefaultIsThatOfTheDefault() {
+        ClientQuotaEntity defaults = new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.USER, null));
+        ClientQuotaEntity literal = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "<default>"));
+        ClientQuotaImage rate = new ClientQuotaImage(Map.of("producer_byte_rate", 5.0));
+        Plan plan = plan("--prune");
+
+        new QuotasSection(new ClientQuotasImage(Map.of(defaults, rate, literal, rate)))
+                .compare(file("[{'user': '<default>', 'producer_byte_rate': 5}]"), plan);
+
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.notes()).singleElement().asString().contains("literal name <default>");
     }
 
     @Test
