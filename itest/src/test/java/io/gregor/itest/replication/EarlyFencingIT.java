@@ -25,17 +25,21 @@ class EarlyFencingIT {
             .build();
 
     @Test
-    void aDeadBrokerIsFencedUnlessItIsTheLastInSyncOrThatIsSwitchedOff() throws Exception {
+    void aDeadBrokerIsFencedUnlessItIsTheLastInSyncOfSeveralOrThatIsSwitchedOff() throws Exception {
         Path controller = kafka.broker(1).home().resolveSibling("controller");
         Operator operator = new Operator(controller);
         Broker dead = kafka.leaderOf("orders", 0);
         Broker paused = kafka.leaderOf("orders", 1);
         Broker other = kafka.leaderOf("orders", 2);
-        try (Admin admin = Admin.create(kafka.clientConfig())) {
-            admin.createTopics(List.of(new NewTopic("single", Map.of(0, List.of(dead.id())))))
+        other.stop();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", dead.address()))) {
+            admin.createTopics(List.of(
+                            new NewTopic("single", Map.of(0, List.of(dead.id()))),
+                            new NewTopic("lonely", Map.of(0, List.of(dead.id(), other.id())))))
                     .all()
                     .get();
         }
+        kafka.write("single", "kept");
         kafka.write("orders", "first");
 
         paused.pause();
@@ -46,20 +50,22 @@ class EarlyFencingIT {
                         + " seems dead, but is left to its session, because it is the last in-sync replica"));
         paused.start();
 
-        other.shell("config:set gregor.early.fencing.enable=false --cluster");
+        paused.shell("config:set gregor.early.fencing.enable=false --cluster");
         soon().until(() -> operator.run("change:list --local").contains("gregor.early.fencing.enable"));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", other.address()))) {
-            admin.deleteTopics(List.of("single")).all().get();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", paused.address()))) {
+            admin.deleteTopics(List.of("lonely")).all().get();
         }
         soon().during(Duration.ofSeconds(2))
                 .until(() -> !operator.run("change:list --local").contains("fenced"));
 
-        other.shell("config:unset gregor.early.fencing.enable --cluster");
-        kafka.write("orders", "second");
-
-        assertThat(kafka.values("orders")).containsExactly("first", "second");
+        paused.shell("config:unset gregor.early.fencing.enable --cluster");
         soon().untilAsserted(() -> assertThat(operator.run("change:list --local -o json"))
                 .containsOnlyOnce("fenced early: controller=100 has no connection from it, and its ports refuse")
                 .contains("broker " + dead.id()));
+        other.start();
+        kafka.write("orders", "second");
+        assertThat(kafka.values("orders")).containsExactly("first", "second");
+        dead.start();
+        assertThat(kafka.values("single")).containsExactly("kept");
     }
 }

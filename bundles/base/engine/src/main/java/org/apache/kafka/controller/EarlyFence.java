@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 
 /**
@@ -23,7 +24,8 @@ public final class EarlyFence {
     public enum Obstacle {
         CHANGED("its registration has changed meanwhile"),
         HEARD("it has sent a heartbeat meanwhile"),
-        LAST_IN_SYNC("it is the last in-sync replica of a partition"),
+        LAST_IN_SYNC("it is the last in-sync replica of a partition that has other replicas"),
+        NO_GAIN("each of its partitions has one replica, so none would get another leader"),
         NO_SUCCESSOR("no other in-sync replica of a partition shows that it lives");
 
         private final String reason;
@@ -69,7 +71,10 @@ public final class EarlyFence {
                 () -> ControllerResult.of(List.of(new ApiMessageAndVersion(new NoOpRecord(), (short) 0)), true));
     }
 
-    /** Fences the broker if each of its ISRs has a live member. The session stays, so no other process gets the id sooner. */
+    /**
+     * Fences the broker if each of its replicated partitions has another live member in its ISR. The session stays, so no other
+     * process gets the id sooner.
+     */
     public CompletableFuture<Optional<Obstacle>> fence(Set<Integer> alive) {
         return controller.appendWriteEvent("fenceEarly", deadline(), () -> {
             Optional<Obstacle> obstacle = controller.clusterControl().isActive(brokerId)
@@ -117,18 +122,24 @@ public final class EarlyFence {
 
     private Optional<Obstacle> inIsrs(boolean mayBeLast, IntPredicate maySucceed) {
         Optional<Obstacle> found = Optional.empty();
+        boolean hasSingle = false;
+        boolean hasReplicated = false;
         ReplicationControlManager replication = controller.replicationControl();
         for (var all = replication.brokersToIsrs().partitionsWithBrokerInIsr(brokerId); all.hasNext(); ) {
             var one = all.next();
-            int[] isr = replication.getPartition(one.topicId(), one.partitionId()).isr;
-            if (isr.length == 1 && !mayBeLast) {
+            PartitionRegistration partition = replication.getPartition(one.topicId(), one.partitionId());
+            int[] isr = partition.isr;
+            hasSingle |= partition.replicas.length == 1;
+            hasReplicated |= isr.length > 1;
+            if (isr.length == 1 && partition.replicas.length > 1 && !mayBeLast) {
                 return Optional.of(Obstacle.LAST_IN_SYNC);
             }
             if (isr.length > 1 && Arrays.stream(isr).noneMatch(id -> id != brokerId && maySucceed.test(id))) {
                 found = Optional.of(Obstacle.NO_SUCCESSOR);
             }
         }
-        return found;
+        // A false suspicion takes a partition with one replica offline, so another must gain by the risk.
+        return hasSingle && !hasReplicated && !mayBeLast ? Optional.of(Obstacle.NO_GAIN) : found;
     }
 
     private boolean outlasts(int id, long epoch) {
