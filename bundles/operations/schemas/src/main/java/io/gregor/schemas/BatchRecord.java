@@ -24,6 +24,7 @@ import io.gregor.schemas.format.RecordNode;
 import io.gregor.schemas.format.SampleShape;
 import io.gregor.schemas.format.Shape;
 import io.gregor.schemas.format.Shapes;
+import io.gregor.schemas.format.SoughtText;
 import io.gregor.schemas.format.Violation;
 import io.gregor.schemas.format.Wanted;
 import io.gregor.schemas.registry.SchemaId;
@@ -130,6 +131,24 @@ final class BatchRecord implements TypedRecord {
     @Override
     public boolean matches() {
         return judged(() -> firstFalse(new Trees(PlainJson.Syntax.TOLERANT)) == null);
+    }
+
+    @Override
+    public boolean mayMatch() {
+        Decoder decoder = batch.plan().decoder(Part.VALUE);
+        for (Condition condition : batch.plan().reading().conditions()) {
+            SoughtText text = condition.soughtText().orElse(null);
+            ByteBuffer bytes = text == null ? null : decoder.bytes(record);
+            if (text != null && bytes != null && (batch.principal != null || !condition.readsPrincipal())) {
+                try {
+                    Payload payload = new Framing(batch, decoder, record, bytes, PlainJson.Syntax.TOLERANT).payload();
+                    return payload.schema().mayHold(payload.body(), text);
+                } catch (RuntimeException toldByMatches) {
+                    return true;
+                }
+            }
+        }
+        return true;
     }
 
     private @Nullable Condition firstFalse(Trees trees) {

@@ -21,6 +21,14 @@ public interface TypedRecord {
     boolean matches();
 
     /**
+     * Looks in the value's bytes for a text that a condition compares a field with, which is far cheaper than {@link #matches}.
+     * It throws nothing, and does not check that the record is well formed.
+     *
+     * @return false only if {@link #matches} cannot return true
+     */
+    boolean mayMatch();
+
+    /**
      * Reads a field. Below a list, the path leads to the field of each item.
      *
      * @param path any path; its schema is fetched ahead only if the reading names a field of that part

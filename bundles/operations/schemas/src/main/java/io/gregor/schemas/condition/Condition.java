@@ -11,6 +11,7 @@ import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelVariableResolver;
 import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.schemas.format.Budget;
+import io.gregor.schemas.format.SoughtText;
 import io.gregor.schemas.format.Violation;
 import io.gregor.schemas.format.Wanted;
 import java.time.DateTimeException;
@@ -31,6 +32,7 @@ public final class Condition {
     private final String text;
     private final CelRuntime.Program program;
     private final Analysis analysis;
+    private final Optional<SoughtText> soughtText;
     private final boolean hasPresence;
 
     /** What a condition may read. Each method is called only if it does. */
@@ -55,6 +57,7 @@ public final class Condition {
             // The checker takes value[0] in value[0] < 2 for an int, so its tree would fail on a fraction.
             var unused = Language.COMPILER.check(tree).getAst();
             analysis = new Analysis(tree.getExpr());
+            soughtText = Equalities.soughtText(tree.getExpr());
             program = Language.RUNTIME.createProgram(tree);
         } catch (CelValidationException wrong) {
             CelIssue issue = wrong.getErrors().get(0);
@@ -76,6 +79,11 @@ public final class Condition {
     public Wanted wants(Part part) {
         FieldUse use = use(part);
         return use == null ? Wanted.NOTHING : use.wanted();
+    }
+
+    /** A text that a field of the value must equal for the condition to be true, if it has one. */
+    public Optional<SoughtText> soughtText() {
+        return soughtText;
     }
 
     public boolean readsPrincipal() {

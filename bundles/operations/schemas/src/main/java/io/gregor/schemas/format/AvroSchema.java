@@ -120,6 +120,25 @@ final class AvroSchema implements CompiledSchema, Shape {
     }
 
     @Override
+    public boolean mayHold(byte[] bytes, SoughtText text) {
+        return !isOnlyText(this, text.path(), 0) || text.isIn(bytes);
+    }
+
+    /** Whether the path leads to nothing but a string or null. An enum's symbol, for one, is not in the bytes. */
+    private static boolean isOnlyText(@Nullable Shape shape, List<String> path, int depth) {
+        if (shape == null) {
+            return false;
+        }
+        return switch (shape.kind()) {
+            case NULL -> true;
+            case TEXT -> depth == path.size();
+            case UNION -> shape.parts().stream().allMatch(branch -> isOnlyText(branch, path, depth));
+            case RECORD -> depth < path.size() && isOnlyText(shape.field(path.get(depth)), path, depth + 1);
+            default -> false;
+        };
+    }
+
+    @Override
     public JsonNode read(byte[] bytes, Wanted wanted, Budget budget) {
         return new AvroReader(bytes, budget).all(this, wanted);
     }

@@ -16,6 +16,11 @@ public interface CompiledSchema {
 
     Shape shape();
 
+    /** Returns false only if {@link #read} would surely not give the field this text. It does not check the bytes. */
+    default boolean mayHold(byte[] bytes, SoughtText text) {
+        return true;
+    }
+
     /** Consumes what a registry's serializer writes after the schema's id, and returns the part of the schema that it names. */
     default CompiledSchema select(ByteBuffer afterId) {
         return this;

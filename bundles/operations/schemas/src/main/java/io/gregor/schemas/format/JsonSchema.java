@@ -151,6 +151,11 @@ final class JsonSchema implements CompiledSchema {
     }
 
     @Override
+    public boolean mayHold(byte[] bytes, SoughtText text) {
+        return text.mayBeInJson(bytes);
+    }
+
+    @Override
     public JsonNode read(byte[] bytes, Wanted wanted, Budget budget) {
         if (mistake != null) {
             throw new UndecidedException(

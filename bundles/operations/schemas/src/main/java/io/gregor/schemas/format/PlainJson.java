@@ -58,6 +58,11 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
     }
 
     @Override
+    public boolean mayHold(byte[] bytes, SoughtText text) {
+        return text.mayBeInJson(bytes);
+    }
+
+    @Override
     public JsonNode read(byte[] bytes, Wanted wanted, Budget budget) {
         budget.spend(bytes.length / 16);
         try (JsonParser parser = syntax.mapper.createParser(bytes)) {

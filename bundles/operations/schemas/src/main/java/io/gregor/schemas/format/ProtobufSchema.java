@@ -105,6 +105,23 @@ record ProtobufSchema(Descriptor type, List<String> uncheckedRules) implements C
     }
 
     @Override
+    public boolean mayHold(byte[] bytes, SoughtText text) {
+        return !isOnlyText(type, text.path()) || text.isIn(bytes);
+    }
+
+    /** Whether the path leads to a string that is empty unless it is in the bytes. */
+    private static boolean isOnlyText(Descriptor message, List<String> path) {
+        FieldDescriptor field = MessageNode.isJson(message) ? null : message.findFieldByName(path.get(0));
+        if (field == null || field.isRepeated() || field.hasDefaultValue()) {
+            return false;
+        }
+        return path.size() == 1
+                ? field.getJavaType() == FieldDescriptor.JavaType.STRING
+                : field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && isOnlyText(field.getMessageType(), path.subList(1, path.size()));
+    }
+
+    @Override
     public JsonNode read(byte[] bytes, Wanted wanted, Budget budget) {
         budget.spend(2L * bytes.length);
         try {

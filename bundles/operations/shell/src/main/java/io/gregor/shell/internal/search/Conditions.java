@@ -43,7 +43,8 @@ public final class Conditions {
         return index -> {
             CopiedRecord record = copies.get(index);
             try {
-                return batch.typed(record).matches();
+                TypedRecord decodable = batch.typed(record);
+                return decodable.mayMatch() && decodable.matches();
             } catch (UndecidedException undecided) {
                 if (undecided.why() != UndecidedException.Why.BATCH_TOO_LARGE) {
                     throw undecided;
