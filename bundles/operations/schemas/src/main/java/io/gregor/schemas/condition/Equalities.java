@@ -4,7 +4,7 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import io.gregor.api.schemas.FieldPath.Part;
-import io.gregor.schemas.format.SoughtText;
+import io.gregor.schemas.search.SoughtText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.gregor.schemas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.gregor.schemas.search.SoughtText;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;

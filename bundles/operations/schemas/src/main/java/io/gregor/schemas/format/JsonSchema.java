@@ -16,6 +16,7 @@ import com.networknt.schema.dialect.DefaultDialectRegistry;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.serialization.JsonMapperFactory;
 import io.gregor.api.schemas.UndecidedException;
+import io.gregor.schemas.search.SoughtText;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

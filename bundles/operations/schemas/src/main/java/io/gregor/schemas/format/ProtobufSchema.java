@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.gregor.schemas.search.SoughtText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.gregor.schemas.format;
+package io.gregor.schemas.search;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,17 +33,17 @@ public final class SoughtText {
                 : Optional.of(new SoughtText(path, text));
     }
 
-    List<String> path() {
+    public List<String> path() {
         return path;
     }
 
     /** Whether the text's bytes occur anywhere. */
-    boolean isIn(byte[] record) {
+    public boolean isIn(byte[] record) {
         return new String(record, StandardCharsets.ISO_8859_1).contains(bytes);
     }
 
     /** What is plainly no object with the field counts as well, so that decoding it tells the user what is wrong. */
-    boolean mayBeInJson(byte[] json) {
+    public boolean mayBeInJson(byte[] json) {
         String all = new String(json, StandardCharsets.ISO_8859_1);
         return !all.startsWith("{")
                 || !all.endsWith("}")
