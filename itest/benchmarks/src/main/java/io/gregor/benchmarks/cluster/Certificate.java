@@ -1,12 +1,17 @@
 package io.gregor.benchmarks.cluster;
 
 import io.gregor.testkit.Commands;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** The self-signed certificate of the TLS listeners, which the clients also trust. Immutable. */
 public record Certificate(Options options) {
@@ -36,6 +41,15 @@ public record Certificate(Options options) {
                 "ssl.keystore.location=" + file(),
                 "ssl.keystore.password=" + PASSWORD,
                 "");
+    }
+
+    /** Returns a context that trusts the certificate. */
+    public SSLContext clientContext() throws GeneralSecurityException, IOException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(KeyStore.getInstance(file().toFile(), PASSWORD.toCharArray()));
+        SSLContext context = SSLContext.getInstance("TLSv1.3");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
     }
 
     public Map<String, Object> clientSettings() {

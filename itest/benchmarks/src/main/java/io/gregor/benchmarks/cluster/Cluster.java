@@ -23,9 +23,6 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The nodes of a target. It keeps no connection between calls. Immutable. */
 public record Cluster(Target target, Shape shape, Options options) {
-    /** The topic into which the load {@code replicas} writes in bulk. */
-    public static final String REPLICATED_TOPIC = "replicated";
-
     private static final int WRITES_AT_ONCE = 50;
     private static final long POLL_MS = 200;
 

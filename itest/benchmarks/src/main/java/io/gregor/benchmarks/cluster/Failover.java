@@ -10,11 +10,15 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -41,7 +45,7 @@ public record Failover(long totalMs, long afterFencingMs) {
         Uuid topicId = cluster.onlyTopic("failover-" + System.currentTimeMillis(), List.of(replicas))
                 .get(0)
                 .topicId();
-        awaitDeletions(leader);
+        addSingleReplicas(cluster);
         try (Connections producer =
                 Connections.producing(List.of(new Cluster.Partition(topicId, 0, successor)), 1, Request.SMALL_BATCH)) {
             awaitHeartbeat(leader);
@@ -58,12 +62,15 @@ public record Failover(long totalMs, long afterFencingMs) {
         }
     }
 
-    /** A node could not recover the logs of an earlier load: see {@link WrittenPages}. */
-    private static void awaitDeletions(Node node) {
-        Steps.await(
-                "the deletion of topic=" + Cluster.REPLICATED_TOPIC + ": node=" + node.home(),
-                500,
-                () -> node.partitionDirectories(Cluster.REPLICATED_TOPIC).isEmpty());
+    /** Nearly every real cluster has partitions with one replica. */
+    private static void addSingleReplicas(Cluster cluster) throws Exception {
+        Map<Integer, List<Integer>> replicas = new HashMap<>();
+        cluster.nodes().forEach(node -> replicas.put(replicas.size(), List.of(node.id())));
+        try (Admin admin = cluster.admin()) {
+            admin.createTopics(List.of(new NewTopic("single-" + System.currentTimeMillis(), replicas)))
+                    .all()
+                    .get();
+        }
     }
 
     /** In both brokers, the thread of {@code BrokerLifecycleManager} runs only for a heartbeat and its response. */

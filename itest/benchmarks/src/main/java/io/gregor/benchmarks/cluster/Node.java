@@ -18,7 +18,7 @@ public record Node(Target target, Shape shape, int id, Options options) {
 
     private static final int PORTS_OF_A_KIND = 3;
     private static final String PROTOCOLS =
-            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL\n";
+            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL,BORING:SSL\n";
 
     public Path home() {
         return options.path("--dir").resolve(target + "-" + shape.homeName + "-" + id);
@@ -48,6 +48,15 @@ public record Node(Target target, Shape shape, int id, Options options) {
         return controllerPort() + PORTS_OF_A_KIND;
     }
 
+    /** A second TLS listener. It has BoringSSL on the target Gregor, and the JDK's engine on the others. */
+    public int boringSslPort() {
+        return tlsPort() + PORTS_OF_A_KIND;
+    }
+
+    Path log() {
+        return home().resolve("logs/server.log");
+    }
+
     private String settings() {
         String voters = shape.ids.stream()
                 .map(voter -> voter + "@" + HOST + ":" + new Node(target, shape, voter, options).controllerPort())
@@ -58,13 +67,19 @@ public record Node(Target target, Shape shape, int id, Options options) {
                 "\n",
                 "process.roles=broker,controller",
                 "node.id=" + id,
-                "listeners=" + listeners + (shape.hasTls() ? ",SSL://" + HOST + ":" + tlsPort() : ""),
+                "listeners=" + listeners
+                        + (shape.hasTls()
+                                ? ",SSL://" + HOST + ":" + tlsPort() + ",BORING://" + HOST + ":" + boringSslPort()
+                                : ""),
                 "controller.listener.names=CONTROLLER",
                 "controller.quorum.voters=" + voters,
                 "log.dirs=" + logDirectory(),
                 shape.ids.size() == 1 ? "offsets.topic.replication.factor=1" : "min.insync.replicas=2",
                 shape.hasTls() ? PROTOCOLS + new Certificate(options).nodeSettings() : "",
-                shape.hasLogins() ? new Logins(options).nodeSettings() : "");
+                shape.hasTls() && target == Target.GREGOR ? "listener.name.boring.gregor.ssl.engine=boringssl" : "",
+                shape.hasLogins() ? new Logins(options).nodeSettings() : "",
+                "log.segment.delete.delay.ms=0",
+                target == Target.KAFKA ? options.kafkaSettings() : "");
     }
 
     /** Makes sure that the ports are free or this node's, because the loads delete the topics that they find. */
@@ -76,7 +91,7 @@ public record Node(Target target, Shape shape, int id, Options options) {
             }
             return;
         }
-        for (int port : List.of(port(), controllerPort(), tlsPort())) {
+        for (int port : List.of(port(), controllerPort(), tlsPort(), shape.hasTls() ? boringSslPort() : port())) {
             if (!FreePorts.isFree(port)) {
                 throw new IllegalArgumentException("port=" + port + " is in use; choose another --port");
             }

@@ -77,6 +77,11 @@ public final class Options {
         return Path.of(required(given, option)).toAbsolutePath().normalize();
     }
 
+    /** Further lines for the configuration of Kafka's nodes. */
+    String kafkaSettings() {
+        return given.getOrDefault("--kafka-set", "").replace(',', '\n');
+    }
+
     public Duration window() {
         return Duration.ofMillis(number("--window-ms"));
     }

@@ -1,5 +1,9 @@
 package io.gregor.benchmarks.node;
 
+import static io.gregor.benchmarks.node.Clients.Transport.BORINGSSL;
+import static io.gregor.benchmarks.node.Clients.Transport.DEFAULT;
+import static io.gregor.benchmarks.node.Clients.Transport.TLS;
+
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.Connections;
 import io.gregor.benchmarks.cluster.Options;
@@ -62,13 +66,14 @@ final class BulkFetchLoad implements Load {
     @Override
     public List<Case> cases() {
         return List.of(
-                new Case("consumer", "MB", cluster -> consume(cluster, false)),
-                new Case("consumer over TLS", "MB", cluster -> consume(cluster, true)),
+                new Case("consumer", "MB", cluster -> consume(cluster, DEFAULT)),
+                new Case("consumer over TLS", "MB", cluster -> consume(cluster, TLS)),
+                new Case("consumer over BoringSSL", "MB", cluster -> consume(cluster, BORINGSSL)),
                 new Case("raw socket", "MB", this::fetch));
     }
 
-    private Sample consume(Cluster cluster, boolean usesTls) throws Exception {
-        try (var consumer = new Clients(cluster, usesTls).consumer(topic)) {
+    private Sample consume(Cluster cluster, Clients.Transport transport) throws Exception {
+        try (var consumer = new Clients(cluster, transport).consumer(topic)) {
             long records = consumer.endOffsets(consumer.assignment()).values().stream()
                     .mapToLong(Long::longValue)
                     .sum();

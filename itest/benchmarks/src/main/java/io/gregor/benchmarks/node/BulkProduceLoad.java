@@ -1,9 +1,13 @@
 package io.gregor.benchmarks.node;
 
+import static io.gregor.benchmarks.node.Clients.Transport.BORINGSSL;
+import static io.gregor.benchmarks.node.Clients.Transport.DEFAULT;
+import static io.gregor.benchmarks.node.Clients.Transport.TLS;
+
 import io.gregor.benchmarks.cluster.Cluster;
+import io.gregor.benchmarks.cluster.FreshTopic;
 import io.gregor.benchmarks.cluster.Options;
 import io.gregor.benchmarks.cluster.Shape;
-import io.gregor.benchmarks.cluster.WrittenPages;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -20,9 +24,9 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
     private static final String TOPIC = "produced";
     private static final int VALUES = 1_024;
 
-    private record Variant(String name, int valueBytes, int batchKb, String compression, boolean usesTls) {
+    private record Variant(String name, int valueBytes, int batchKb, String compression, Clients.Transport transport) {
         boolean isPlain() {
-            return compression.equals("none") && !usesTls;
+            return compression.equals("none") && transport == DEFAULT;
         }
     }
 
@@ -34,7 +38,6 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
     @Override
     public void prepare(Cluster cluster) throws Exception {
         warmUp.with(cluster, List.of(SmallRequest.PRODUCE));
-        cluster.topic(TOPIC, PARTITIONS);
     }
 
     @Override
@@ -50,11 +53,12 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
     @Override
     public List<Case> cases() {
         return Stream.of(
-                        new Variant("1 KB records in 16 KB batches", 1_024, 16, "none", false),
-                        new Variant("1 KB records in 128 KB batches", 1_024, 128, "none", false),
-                        new Variant("100 B records in 16 KB batches", 100, 16, "none", false),
-                        new Variant("1 KB records with lz4", 1_024, 128, "lz4", false),
-                        new Variant("1 KB records over TLS", 1_024, 128, "none", true))
+                        new Variant("1 KB records in 16 KB batches", 1_024, 16, "none", DEFAULT),
+                        new Variant("1 KB records in 128 KB batches", 1_024, 128, "none", DEFAULT),
+                        new Variant("100 B records in 16 KB batches", 100, 16, "none", DEFAULT),
+                        new Variant("1 KB records with lz4", 1_024, 128, "lz4", DEFAULT),
+                        new Variant("1 KB records over TLS", 1_024, 128, "none", TLS),
+                        new Variant("1 KB records over BoringSSL", 1_024, 128, "none", BORINGSSL))
                 .map(variant -> new Case(variant.name(), "MB", cluster -> measure(cluster, variant)))
                 .toList();
     }
@@ -64,12 +68,13 @@ record BulkProduceLoad(Options options, WarmUp warmUp) implements Load {
         Duration time = options.window().multipliedBy(2);
         long maxBytes = options.windowBytes();
         Sample sample;
-        try (var producer =
-                new Clients(cluster, variant.usesTls()).producer(variant.batchKb() * 1_024, variant.compression())) {
+        try (FreshTopic topic = FreshTopic.of(cluster, TOPIC, PARTITIONS);
+                var producer = new Clients(cluster, variant.transport())
+                        .producer(variant.batchKb() * 1_024, variant.compression())) {
             send(producer, values, time.dividedBy(10), maxBytes / 10);
+            topic.touchMemory(maxBytes);
             sample = Sample.of(cluster, () -> send(producer, values, time, maxBytes) / 1e6);
         }
-        WrittenPages.discard(cluster, TOPIC);
         return variant.isPlain()
                 ? sample.withBulkFigures(Goal.atMost(0.5), Goal.atLeast(1.3))
                 : sample.withBulkFigures(Goal.atMost(0.6), Goal.NONE);

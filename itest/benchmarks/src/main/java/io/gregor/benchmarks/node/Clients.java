@@ -14,7 +14,26 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Kafka's own clients for a cluster. All settings that are not named here have their defaults. Immutable. */
-record Clients(Cluster cluster, boolean usesTls) {
+record Clients(Cluster cluster, Transport transport) {
+    /** The listener that they connect to. */
+    enum Transport {
+        DEFAULT,
+        TLS,
+        BORINGSSL;
+
+        int port(Node node) {
+            return switch (this) {
+                case DEFAULT -> node.port();
+                case TLS -> node.tlsPort();
+                case BORINGSSL -> node.boringSslPort();
+            };
+        }
+    }
+
+    Clients(Cluster cluster) {
+        this(cluster, Transport.DEFAULT);
+    }
+
     KafkaProducer<byte[], byte[]> producer(int batchBytes, String compression) {
         return producer(
                 Map.of("acks", "all", "linger.ms", 5, "batch.size", batchBytes, "compression.type", compression));
@@ -46,12 +65,12 @@ record Clients(Cluster cluster, boolean usesTls) {
 
     private Map<String, Object> settings() {
         Node node = cluster.node(1);
-        Map<String, Object> settings =
-                new HashMap<>(usesTls ? new Certificate(cluster.options()).clientSettings() : Map.of());
+        Map<String, Object> settings = new HashMap<>(
+                transport == Transport.DEFAULT ? Map.of() : new Certificate(cluster.options()).clientSettings());
         if (cluster.shape().hasLogins()) {
             settings.putAll(new Logins(cluster.options()).clientSettings(Logins.APPLICATION));
         }
-        settings.put("bootstrap.servers", Node.HOST + ":" + (usesTls ? node.tlsPort() : node.port()));
+        settings.put("bootstrap.servers", Node.HOST + ":" + transport.port(node));
         return settings;
     }
 }

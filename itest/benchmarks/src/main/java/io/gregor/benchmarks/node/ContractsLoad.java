@@ -3,12 +3,12 @@ package io.gregor.benchmarks.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.Connections;
+import io.gregor.benchmarks.cluster.FreshTopic;
 import io.gregor.benchmarks.cluster.Node;
 import io.gregor.benchmarks.cluster.Options;
 import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Shape;
 import io.gregor.benchmarks.cluster.Target;
-import io.gregor.benchmarks.cluster.WrittenPages;
 import io.gregor.benchmarks.node.Orders.Encoding;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** Gregor with a contract that rejects, beside Kafka without any check. Owned by the main thread. */
 final class ContractsLoad implements Load {
     private static final String RULE = " --rule 'value.amount > 0'";
+    private static final String SMALL_TOPIC = "small-orders";
     private static final int BATCH_RECORDS = 16;
     private static final int CONNECTIONS = 16;
     private static final JsonNode AVRO = Encoding.AVRO.order();
@@ -28,7 +29,7 @@ final class ContractsLoad implements Load {
 
     private final Options options;
     private final WarmUp warmUp;
-    private final Map<List<?>, List<Cluster.Partition>> partitions = new HashMap<>();
+    private final Map<Cluster, List<Cluster.Partition>> smallOrders = new HashMap<>();
 
     ContractsLoad(Options options, WarmUp warmUp) {
         this.options = options;
@@ -42,18 +43,15 @@ final class ContractsLoad implements Load {
 
     @Override
     public void prepare(Cluster cluster) throws Exception {
-        prepare(cluster, "avro-orders", Encoding.AVRO, AVRO, "");
-        prepare(cluster, "json-orders", Encoding.JSON, JSON, RULE);
-        prepare(cluster, "small-orders", Encoding.JSON, Orders.SMALL, RULE);
+        smallOrders.put(cluster, cluster.topic(SMALL_TOPIC, PARTITIONS));
+        setContract(cluster, SMALL_TOPIC, Encoding.JSON, Orders.SMALL, RULE);
         warmUp.with(cluster, List.of(SmallRequest.PRODUCE));
     }
 
     /** Ends with a record that must be refused. */
-    private void prepare(Cluster cluster, String topic, Encoding encoding, JsonNode order, String rule)
+    private static void setContract(Cluster cluster, String topic, Encoding encoding, JsonNode order, String rule)
             throws Exception {
-        List<Cluster.Partition> all = cluster.topic(topic, PARTITIONS);
-        partitions.put(List.of(cluster, topic), all);
-        Cluster.Partition first = all.get(0);
+        Cluster.Partition first = cluster.topic(topic, PARTITIONS).get(0);
         if (cluster.target() != Target.KAFKA) {
             Node node = cluster.node(1);
             Path file = Files.writeString(node.home().resolve(topic + ".schema"), encoding.schema(order));
@@ -79,13 +77,13 @@ final class ContractsLoad implements Load {
     @Override
     public List<Case> cases() {
         return List.of(
-                bulk("Avro", "avro-orders", Encoding.AVRO.bytes(AVRO), 1),
-                bulk("JSON and a rule", "json-orders", Encoding.JSON.bytes(JSON), 2),
+                bulk("Avro", Encoding.AVRO, AVRO, "", 1),
+                bulk("JSON and a rule", Encoding.JSON, JSON, RULE, 2),
                 new Case("JSON and a rule, small Produce", "request", cluster -> {
                     Sample sample = SmallLoad.window(
                             cluster,
                             Request.produce(
-                                    partitions.get(List.of(cluster, "small-orders")),
+                                    smallOrders.get(cluster),
                                     Request.ACKS_ALL,
                                     Orders.batch(1, Encoding.JSON.bytes(Orders.SMALL))),
                             CONNECTIONS);
@@ -93,11 +91,14 @@ final class ContractsLoad implements Load {
                 }));
     }
 
-    private Case bulk(String name, String topic, byte[] value, double maxRatio) {
+    private Case bulk(String name, Encoding encoding, JsonNode order, String rule, double maxRatio) {
+        byte[] value = encoding.bytes(order);
         MemoryRecords batch = Orders.batch(BATCH_RECORDS, value);
         return new Case(name + ", " + value.length + " B values", "MB", cluster -> {
-            try (Connections producers =
-                    Connections.producing(partitions.get(List.of(cluster, topic)), PARTITIONS, batch)) {
+            try (FreshTopic topic = FreshTopic.of(cluster, "bulk-orders", PARTITIONS);
+                    Connections producers = Connections.producing(topic.partitions(), PARTITIONS, batch)) {
+                setContract(cluster, topic.name(), encoding, order, rule);
+                topic.touchMemory(options.windowBytes());
                 Sample sample = Sample.of(
                         cluster,
                         () -> producers
@@ -105,8 +106,7 @@ final class ContractsLoad implements Load {
                                         .getTotalCount()
                                 * batch.sizeInBytes()
                                 / 1e6);
-                WrittenPages.discard(cluster, topic);
-                return sample.with("CPU per GB, s", sample.microsPerUnit() / 1e3, Goal.atMost(maxRatio));
+                return sample.withCpu("CPU per GB, s", 1e-3, Goal.atMost(maxRatio));
             }
         });
     }

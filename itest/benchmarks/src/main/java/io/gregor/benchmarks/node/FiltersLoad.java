@@ -2,12 +2,12 @@ package io.gregor.benchmarks.node;
 
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.Connections;
+import io.gregor.benchmarks.cluster.FreshTopic;
 import io.gregor.benchmarks.cluster.Options;
 import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Shape;
 import io.gregor.benchmarks.cluster.Steps;
 import io.gregor.benchmarks.cluster.Target;
-import io.gregor.benchmarks.cluster.WrittenPages;
 import io.gregor.benchmarks.node.SwitchedFilter.Kind;
 import java.io.IOException;
 import java.time.Duration;
@@ -130,17 +130,20 @@ final class FiltersLoad implements Load {
         int records = BATCH_BYTES / valueBytes;
         MemoryRecords batch = Request.batch(records, valueBytes);
         long maxBatches = options.windowBytes() / 2 / batch.sizeInBytes();
-        try (Connections producers = Connections.producing(filter.partitions(), PARTITIONS, batch)) {
+        try (FreshTopic topic = new FreshTopic(cluster, SwitchedFilter.TOPIC, filter.partitions());
+                Connections producers = Connections.producing(topic.partitions(), PARTITIONS, batch)) {
             return compare(turn, reading, "CPU per GB, s", 1e-3, 1.15, kind -> {
+                topic.touchMemory(options.windowBytes() / 2);
                 long before = filter.seen();
                 Sample batches = Sample.of(cluster, () -> producers
                         .run(options.window().dividedBy(6), maxBatches)
                         .getTotalCount());
                 checkSeen(before, kind == Kind.NONE ? 0 : (long) batches.work() * records);
-                WrittenPages.discard(cluster, SwitchedFilter.TOPIC);
                 return new Sample(
                         batches.cpu(), batches.seconds(), batches.work() * batch.sizeInBytes() / 1e6, List.of());
             });
+        } finally {
+            filter = new FilterSwitch(cluster.topic(SwitchedFilter.TOPIC, PARTITIONS));
         }
     }
 

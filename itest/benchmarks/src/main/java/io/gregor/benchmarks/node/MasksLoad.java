@@ -166,7 +166,7 @@ final class MasksLoad implements Load {
                     case MASKED -> masked(encoding.order());
                     case LISTED -> listed(encoding);
                 });
-        try (var consumer = new Clients(cluster, false).consumer(topic(encoding, form))) {
+        try (var consumer = new Clients(cluster).consumer(topic(encoding, form))) {
             long records = consumer.endOffsets(consumer.assignment()).values().stream()
                     .mapToLong(end -> end - FIRST_OFFSET)
                     .sum();

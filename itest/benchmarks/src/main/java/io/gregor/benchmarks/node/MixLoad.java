@@ -87,8 +87,7 @@ record MixLoad(Options options) implements Load {
                 throw new IllegalStateException("--mix-rate=" + rate() + " is not sustained; choose a lower one");
             }
             Histogram timesUs = traffic.timesUs();
-            return sample.with("CPU per record, us", sample.microsPerUnit(), Goal.atMost(0.5))
-                    .with("the same without the JIT compilers", sample.microsPerUnitWithoutCompilers())
+            return sample.withCpu("CPU per record, us", 1, Goal.atMost(0.5))
                     .with("p50 from send to poll, ms", timesUs.getValueAtPercentile(50) / 1e3)
                     .with("p99 from send to poll, ms", timesUs.getValueAtPercentile(99) / 1e3, Goal.atMost(0.5));
         }
@@ -96,7 +95,7 @@ record MixLoad(Options options) implements Load {
 
     /** The first records open the producers' connections to all leaders. */
     private void connect(SteadyTraffic traffic, Cluster cluster) throws Exception {
-        Clients clients = new Clients(cluster, false);
+        Clients clients = new Clients(cluster);
         for (int group = 0; group < GROUPS; group++) {
             traffic.add(clients.member(TOPIC + group));
         }

@@ -25,6 +25,7 @@ public final class NodeBenchmark {
                     "trickle",
                     "produce",
                     "fetch",
+                    "handshake",
                     "groups",
                     "connections",
                     "start",
@@ -38,7 +39,7 @@ public final class NodeBenchmark {
                     "contracts",
                     "masks",
                     "explain"),
-            Set.of("--baseline", "--cases"),
+            Set.of("--baseline", "--cases", "--kafka-set"),
             Map.ofEntries(
                     Map.entry("--idle-partitions", new Options.Range(1_000, 1, 10_000)),
                     Map.entry("--settle-seconds", new Options.Range(40, 0, 3_600)),
@@ -133,6 +134,7 @@ public final class NodeBenchmark {
             case "mix" -> new MixLoad(options);
             case "produce" -> new BulkProduceLoad(options, warmUp);
             case "fetch" -> new BulkFetchLoad(options, warmUp);
+            case "handshake" -> new HandshakeLoad(options);
             case "groups" -> new GroupsLoad(options);
             case "connections" -> new ConnectionsLoad(options, warmUp);
             case "start" -> new StartLoad();

@@ -2,11 +2,11 @@ package io.gregor.benchmarks.node;
 
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.Connections;
+import io.gregor.benchmarks.cluster.FreshTopic;
 import io.gregor.benchmarks.cluster.Options;
 import io.gregor.benchmarks.cluster.Request;
 import io.gregor.benchmarks.cluster.Shape;
 import io.gregor.benchmarks.cluster.Steps;
-import io.gregor.benchmarks.cluster.WrittenPages;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Produces to three replicas with {@code acks=all} while a consumer reads every record. Owned by the main thread. */
 final class ReplicasLoad implements Load {
-    private static final String TOPIC = Cluster.REPLICATED_TOPIC;
+    private static final String TOPIC = "replicated";
+    private static final String BULK_TOPIC = "replicated-in-bulk";
     private static final int CONNECTIONS = 16;
     private static final int BULK_RECORDS = 128;
     private static final MemoryRecords BULK_BATCH = Request.batch(BULK_RECORDS, 1_000);
@@ -31,6 +32,8 @@ final class ReplicasLoad implements Load {
 
     private final Options options;
     private final Map<Cluster, List<Cluster.Partition>> partitions = new HashMap<>();
+
+    private record Written(Cluster cluster, String name, List<Cluster.Partition> partitions) {}
 
     ReplicasLoad(Options options) {
         this.options = options;
@@ -51,7 +54,7 @@ final class ReplicasLoad implements Load {
         long sent = 0;
         int quietWindows = 0;
         while ((sent < count || quietWindows < QUIET_WINDOWS) && Steps.secondsSince(startNs) < maxSeconds) {
-            Sample sample = window(cluster, Request.SMALL_BATCH, WARM_UP_WINDOW, Long.MAX_VALUE);
+            Sample sample = smallWindow(cluster, WARM_UP_WINDOW);
             sent += (long) sample.work();
             quietWindows = sample.isCompiling() ? 0 : quietWindows + 1;
             Steps.progress(cluster.target() + ": warm-up with replicas, " + sent + " requests, JIT "
@@ -77,33 +80,40 @@ final class ReplicasLoad implements Load {
     }
 
     private Sample small(Cluster cluster) throws Exception {
-        Sample sample = window(cluster, Request.SMALL_BATCH, options.window().multipliedBy(2), Long.MAX_VALUE);
-        return sample.with("CPU per request, us", sample.microsPerUnit(), CPU_GOAL)
-                .with("the same without the JIT compilers", sample.microsPerUnitWithoutCompilers())
-                .with("requests/s", sample.unitsPerSecond());
+        Sample sample = smallWindow(cluster, options.window().multipliedBy(2));
+        return sample.withCpu("CPU per request, us", 1, CPU_GOAL).with("requests/s", sample.unitsPerSecond());
     }
 
     private Sample bulk(Cluster cluster) throws Exception {
         int batchBytes = BULK_BATCH.sizeInBytes();
-        Sample sample =
-                window(cluster, BULK_BATCH, options.window().multipliedBy(2), options.windowBytes() / batchBytes);
-        WrittenPages.discard(cluster, TOPIC);
-        return sample.with("CPU per GB, s", sample.microsPerUnit() * 1_000 / batchBytes, CPU_GOAL)
-                .with("the same without the JIT compilers", sample.microsPerUnitWithoutCompilers() * 1_000 / batchBytes)
-                .with("MB/s", sample.unitsPerSecond() * batchBytes / 1e6);
+        try (FreshTopic topic = FreshTopic.of(cluster, BULK_TOPIC, PARTITIONS)) {
+            topic.touchMemory(options.windowBytes());
+            Sample sample = window(
+                    new Written(cluster, BULK_TOPIC, topic.partitions()),
+                    BULK_BATCH,
+                    options.window().multipliedBy(2),
+                    options.windowBytes() / batchBytes);
+            return sample.withCpu("CPU per GB, s", 1e3 / batchBytes, CPU_GOAL)
+                    .with("MB/s", sample.unitsPerSecond() * batchBytes / 1e6);
+        }
     }
 
-    private Sample window(Cluster cluster, MemoryRecords batch, Duration time, long maxRequests) throws Exception {
+    private Sample smallWindow(Cluster cluster, Duration time) throws Exception {
+        return window(new Written(cluster, TOPIC, partitions.get(cluster)), Request.SMALL_BATCH, time, Long.MAX_VALUE);
+    }
+
+    private static Sample window(Written topic, MemoryRecords batch, Duration time, long maxRequests) throws Exception {
         Sample sample;
-        try (Connections producers = Connections.producing(partitions.get(cluster), CONNECTIONS, batch);
-                var consumer = new Clients(cluster, false).consumer(TOPIC)) {
+        try (Connections producers = Connections.producing(topic.partitions(), CONNECTIONS, batch);
+                var consumer = new Clients(topic.cluster()).consumer(topic.name())) {
             consumer.endOffsets(consumer.assignment()).forEach(consumer::seek);
             int recordsEach = batch.batches().iterator().next().countOrNull();
             produceAndConsume(() -> producers.run(time.dividedBy(20), maxRequests / 20), recordsEach, consumer);
             sample = Sample.of(
-                    cluster, () -> produceAndConsume(() -> producers.run(time, maxRequests), recordsEach, consumer));
+                    topic.cluster(),
+                    () -> produceAndConsume(() -> producers.run(time, maxRequests), recordsEach, consumer));
         }
-        cluster.checkInSync(TOPIC);
+        topic.cluster().checkInSync(topic.name());
         return sample;
     }
 
@@ -120,7 +130,7 @@ final class ReplicasLoad implements Load {
             if (count > 0) {
                 lastRecordNs = System.nanoTime();
             } else if (Steps.secondsSince(lastRecordNs) * 1_000 > Connections.SILENCE_LIMIT_MS) {
-                throw new IllegalStateException("the consumer misses records of topic=" + TOPIC);
+                throw new IllegalStateException("the consumer misses records");
             }
         }
         return producing.get().getTotalCount();

@@ -3,6 +3,7 @@ package io.gregor.benchmarks.node;
 import io.gregor.benchmarks.cluster.Cluster;
 import io.gregor.benchmarks.cluster.Command;
 import io.gregor.benchmarks.cluster.CpuTime;
+import io.gregor.benchmarks.cluster.LoggedErrors;
 import io.gregor.benchmarks.cluster.Options;
 import io.gregor.benchmarks.cluster.Report;
 import io.gregor.benchmarks.cluster.Shape;
@@ -32,6 +33,7 @@ final class Runs {
     private final List<Load.Case> cases;
     private final List<Cluster> clusters;
     private final Table table;
+    private final LoggedErrors errors = new LoggedErrors();
     private final Map<Load.Case, ThreadProfile> profiles = new LinkedHashMap<>();
     private final Map<Target, List<CpuTime>> cpuTimes = new EnumMap<>(Target.class);
 
@@ -81,6 +83,7 @@ final class Runs {
             if (load.shape() != Shape.FRESH_NODE) {
                 cluster.startOrAttach();
             }
+            errors.skip(cluster);
             load.prepare(cluster);
         } catch (Exception e) {
             cases.forEach(each -> fail(each, cluster, e));
@@ -121,6 +124,7 @@ final class Runs {
         try {
             Machine.settle(clusters);
             Sample sample = each.measurement().take(cluster);
+            errors.check(cluster);
             Steps.progress(each.name() + ", " + round + ", " + cluster.target() + ": " + summary(sample));
             return Optional.of(sample);
         } catch (Exception e) {

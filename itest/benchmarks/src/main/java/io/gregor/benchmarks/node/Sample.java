@@ -43,7 +43,13 @@ record Sample(CpuTime cpu, double seconds, double work, List<Figure> figures) {
 
     /** Adds the figures of work that counts in MB. */
     Sample withBulkFigures(Goal cpuGoal, Goal throughputGoal) {
-        return with("CPU per GB, s", microsPerUnit() / 1_000, cpuGoal).with("MB/s", unitsPerSecond(), throughputGoal);
+        return withCpu("CPU per GB, s", 1e-3, cpuGoal).with("MB/s", unitsPerSecond(), throughputGoal);
+    }
+
+    /** Adds the CPU time with and without the JIT compilers. {@code scale} turns microseconds for each unit into the metric. */
+    Sample withCpu(String metric, double scale, Goal goal) {
+        return with(metric, scale * microsPerUnit())
+                .with("the same without the JIT compilers", scale * microsPerUnitWithoutCompilers(), goal);
     }
 
     Sample with(String metric, double amount) {

@@ -61,8 +61,7 @@ final class SmallLoad implements Load {
 
     private Sample measure(Cluster cluster, SmallRequest kind, int count) throws Exception {
         Sample sample = window(cluster, kind.requests(partitions.get(cluster)), count);
-        return sample.with("CPU per request, us", sample.microsPerUnit(), kind.cpuGoal)
-                .with("requests/s", sample.unitsPerSecond());
+        return sample.withCpu("CPU per request, us", 1, kind.cpuGoal).with("requests/s", sample.unitsPerSecond());
     }
 
     /** One window of a closed loop on new connections, after a lead-in. */

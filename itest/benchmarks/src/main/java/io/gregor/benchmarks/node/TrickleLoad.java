@@ -38,7 +38,7 @@ record TrickleLoad(Options options, WarmUp warmUp) implements Load {
     }
 
     private Sample measure(Cluster cluster) throws Exception {
-        Clients clients = new Clients(cluster, false);
+        Clients clients = new Clients(cluster);
         try (SteadyTraffic traffic = new SteadyTraffic(TOPIC, 100)) {
             traffic.add(clients.member(TOPIC));
             traffic.add(clients.producer(Map.of("linger.ms", 0)));

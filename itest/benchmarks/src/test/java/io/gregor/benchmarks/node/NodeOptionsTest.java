@@ -18,13 +18,14 @@ class NodeOptionsTest {
     @Test
     void casesChooseTheirLoads() {
         assertThat(NodeBenchmark.chosen(node("--cases", "tls,RESTART")).keySet())
-                .containsExactly("produce", "fetch", "partitions");
+                .containsExactly("produce", "fetch", "handshake", "partitions");
     }
 
     @Test
     void textThatMatchesNoCaseListsTheCases() {
         assertThatThrownBy(() -> NodeBenchmark.chosen(node("--loads", "fetch", "--cases", "lz4")))
-                .hasMessage("--cases matches none of: consumer; consumer over TLS; raw socket");
+                .hasMessage(
+                        "--cases matches none of: consumer; consumer over TLS; consumer over BoringSSL; raw socket");
     }
 
     @Test
