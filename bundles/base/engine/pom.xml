@@ -9,7 +9,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>engine</artifactId>
-  <description>Apache Kafka's published Java libraries as one bundle, with an activator, adapters for remote storage and Yammer, a corrected ScramDelta and LogLoader, and the types of Yammer reporters.</description>
+  <description>Apache Kafka's published Java libraries as one bundle, with an activator, adapters for remote storage and Yammer, a corrected ScramDelta and LogLoader, a faster LogValidator, and the types of Yammer reporters.</description>
 
   <dependencies>
     <dependency>
@@ -27,7 +27,7 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the build's LogLoaderPatch. -->
+    <!-- Only for the build's KafkaPatches. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-tree</artifactId>
@@ -38,6 +38,13 @@
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
       <version>${lz4.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <version>${snappy.version}</version>
+      <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -332,7 +339,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>log-loader</id>
+            <id>patches</id>
             <phase>compile</phase>
             <goals>
               <goal>exec</goal>
@@ -346,7 +353,7 @@
                   <dependency>org.ow2.asm:asm</dependency>
                   <dependency>org.ow2.asm:asm-tree</dependency>
                 </classpath>
-                <argument>src/build/LogLoaderPatch.java</argument>
+                <argument>src/build/KafkaPatches.java</argument>
                 <argument>${project.build.directory}/lib/kafka-storage-${kafka.version}.jar</argument>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>

@@ -1,0 +1,82 @@
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** The step of the build that changes one place in each of two classes of kafka-storage. */
+final class KafkaPatches {
+    private static final String LOG = "org/apache/kafka/storage/internals/log/";
+    private static final String BATCH = "org/apache/kafka/common/record/internal/MutableRecordBatch";
+    private static final String RECORDS = "Lorg/apache/kafka/common/record/internal/MemoryRecords;";
+
+    private final Path jar;
+    private final Path classes;
+
+    private KafkaPatches(Path jar, Path classes) {
+        this.jar = jar;
+        this.classes = classes;
+    }
+
+    /** @param arguments the jar of kafka-storage, and the folder of the bundle's classes */
+    public static void main(String[] arguments) throws IOException {
+        KafkaPatches patches = new KafkaPatches(Path.of(arguments[0]), Path.of(arguments[1]));
+        patches.patch("LogLoader", "recoverLog", KafkaPatches::failOnIoErrors, "FailedRecoveryTest");
+        patches.patch("LogValidator", "assignOffsetsNonCompressed", KafkaPatches::useCursor, "RecordCursorTest");
+    }
+
+    /**
+     * Takes IOException out of a catch clause, so that the log directory fails. Kafka takes any IOException for damage: it
+     * empties the segment, and deletes the later ones. A disk that fills up would so destroy whole records.
+     */
+    private static boolean failOnIoErrors(MethodNode method) {
+        return method.tryCatchBlocks.removeIf(block -> "java/io/IOException".equals(block.type));
+    }
+
+    /** Replaces {@code batch.iterator()} by {@code RecordCursor.over(batch, this.records)}, which allocates no records. */
+    private static boolean useCursor(MethodNode method) {
+        for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction instanceof MethodInsnNode call && call.owner.equals(BATCH) && call.name.equals("iterator")) {
+                method.instructions.insertBefore(call, new VarInsnNode(Opcodes.ALOAD, 0));
+                method.instructions.insertBefore(
+                        call, new FieldInsnNode(Opcodes.GETFIELD, LOG + "LogValidator", "records", RECORDS));
+                method.instructions.set(
+                        call,
+                        new MethodInsnNode(
+                                Opcodes.INVOKESTATIC,
+                                "io/gregor/engine/log/RecordCursor",
+                                "over",
+                                "(L" + BATCH + ";" + RECORDS + ")Ljava/util/Iterator;"));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void patch(String className, String methodName, Predicate<MethodNode> change, String test)
+            throws IOException {
+        String file = LOG + className + ".class";
+        ClassNode type = new ClassNode();
+        try (FileSystem entries = FileSystems.newFileSystem(jar)) {
+            new ClassReader(Files.readAllBytes(entries.getPath(file))).accept(type, 0);
+        }
+        if (type.methods.stream().filter(method -> method.name.equals(methodName)).noneMatch(change)) {
+            throw new IllegalStateException(className + "." + methodName + " has changed: jar=" + jar
+                    + "; remove its patch if " + test + " passes without it");
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        Files.createDirectories(classes.resolve(file).getParent());
+        Files.write(classes.resolve(file), writer.toByteArray());
+    }
+}
