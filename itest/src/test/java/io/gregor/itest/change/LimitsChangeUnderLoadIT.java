@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.load.Load;
+import io.gregor.testkit.Commands;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,6 +189,30 @@ class LimitsChangeUnderLoadIT {
             ping(fromOther());
         }
         load.finish();
+    }
+
+    @Test
+    void theReceiveBufferGetsASizeAndGoesBackToTheKernels() throws Exception {
+        String key = "socket.receive.buffer.bytes";
+        assertThat(node.value(key)).isEqualTo("-1");
+        List<RawClient> earlier = served(2);
+
+        load.during(key + "=30000", () -> node.set(key + "=30000"));
+        assertReceiveBuffer(served(1).get(0), true);
+        load.during(key + " deleted", () -> node.delete(key));
+        assertReceiveBuffer(served(1).get(0), false);
+
+        earlier.forEach(LimitsChangeUnderLoadIT::ping);
+        load.finish();
+    }
+
+    /** Only Linux shows the buffers of another process. It reserves twice the size. */
+    private static void assertReceiveBuffer(RawClient client, boolean isFixed) {
+        if (Files.isExecutable(Path.of("/usr/bin/ss"))) {
+            String socket = Commands.run(List.of("ss", "-tmn", "dport", "=", ":" + client.localPort()));
+            assertThat(socket).contains(",rb");
+            assertThat(socket.contains(",rb60000,")).as(socket).isEqualTo(isFixed);
+        }
     }
 
     @Test

@@ -8,6 +8,8 @@ import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.network.SocketServerConfigs;
+import org.apache.kafka.server.config.ReplicationConfigs;
 
 /**
  * Gregor's own keys in {@code server.properties}; {@code NodeConfig.values} has their values. Immutable. Any thread may
@@ -65,6 +67,18 @@ public final class GregorConfigs {
     /** The name of the authenticator that a listener uses instead of its protocol's default. */
     public static final String AUTHENTICATOR_CONFIG = "gregor.authenticator";
 
+    /** The TLS engine of a listener, and of the node's connections to it. It needs the listener's prefix. */
+    public static final String SSL_ENGINE_CONFIG = "gregor.ssl.engine";
+
+    /** Default of {@link #SSL_ENGINE_CONFIG}. */
+    public static final String SSL_ENGINE_JDK = "jdk";
+
+    /** The other value of {@link #SSL_ENGINE_CONFIG}. */
+    public static final String SSL_ENGINE_BORINGSSL = "boringssl";
+
+    /** How much memory the kernel may add to the socket buffers of all connections of a role; -1 for a share of the machine's. */
+    public static final String SOCKET_BUFFERS_MAX_BYTES_CONFIG = "gregor.socket.buffers.max.bytes";
+
     /** How often key store and trust store files are checked for changes. */
     public static final String SSL_STORE_CHECK_INTERVAL_MS_CONFIG = "gregor.ssl.store.check.interval.ms";
 
@@ -88,6 +102,12 @@ public final class GregorConfigs {
 
     /** The load balancers whose connections to a listener begin with a PROXY header. It needs the listener's prefix. */
     public static final String PROXY_PROTOCOL_ADDRESSES_CONFIG = "gregor.proxy.protocol.addresses";
+
+    /** Kafka's keys whose default is -1 in Gregor, so that the kernel sizes the buffers. */
+    public static final List<String> SOCKET_BUFFER_CONFIGS = List.of(
+            SocketServerConfigs.SOCKET_SEND_BUFFER_BYTES_CONFIG,
+            SocketServerConfigs.SOCKET_RECEIVE_BUFFER_BYTES_CONFIG,
+            ReplicationConfigs.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES_CONFIG);
 
     private static final int SHORTEST_SECRET = 16;
 
@@ -220,6 +240,21 @@ public final class GregorConfigs {
                     "How often key store and trust store files are checked. A changed file is reloaded once it is the"
                             + " same in two consecutive checks.")
             .define(
+                    SSL_ENGINE_CONFIG,
+                    ConfigDef.Type.STRING,
+                    SSL_ENGINE_JDK,
+                    ConfigDef.ValidString.in(SSL_ENGINE_JDK, SSL_ENGINE_BORINGSSL),
+                    ConfigDef.Importance.MEDIUM,
+                    "The TLS engine of a listener, and of this node's connections to it. It needs the listener's prefix.")
+            .define(
+                    SOCKET_BUFFERS_MAX_BYTES_CONFIG,
+                    ConfigDef.Type.LONG,
+                    -1L,
+                    ConfigDef.Range.atLeast(-1),
+                    ConfigDef.Importance.LOW,
+                    "How much memory the kernel may add to the socket buffers of all connections. With -1 it is a 64th of the"
+                            + " machine's memory.")
+            .define(
                     CHANNEL_LAYER_CONFIG,
                     ConfigDef.Type.STRING,
                     "",
@@ -244,8 +279,14 @@ public final class GregorConfigs {
         }
     }
 
-    /** Adds the keys to another definition, and returns that. */
+    /** Adds the keys to another definition, replaces the defaults in which Gregor differs from Kafka, and returns it. */
     public static ConfigDef addTo(ConfigDef definition) {
+        for (String name : SOCKET_BUFFER_CONFIGS) {
+            ConfigDef.ConfigKey key = definition.configKeys().remove(name);
+            if (key != null) {
+                definition.define(name, key.type, -1, key.validator, key.importance, key.documentation);
+            }
+        }
         DEFINITION.configKeys().values().forEach(definition::define);
         return definition;
     }

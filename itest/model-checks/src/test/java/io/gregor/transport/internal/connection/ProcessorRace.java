@@ -125,8 +125,8 @@ public abstract class ProcessorRace {
         security.facts().registerAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         SecureChannel channel =
                 new SecureChannel(security, CHANNELS.layer().part().open(security), CHANNELS, 0);
-        AcceptedSocket accepted =
-                new AcceptedSocket(socket, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), QUOTA);
+        AcceptedSocket accepted = new AcceptedSocket(
+                socket, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), QUOTA, TRANSPORT.socketBuffers());
         ClientConnection made = new ClientConnection(
                 new ClientConnection.Parts("client", CHANNELS, accepted, key, channel, new Mailbox()),
                 first,

@@ -21,8 +21,10 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class ResponseRoom {
-    /** Below the default of {@code socket.send.buffer.bytes}. */
-    static final long SMALLEST_PORTION_BYTES = 64 * 1024;
+    /** Below the send buffer with which Linux begins a connection, which is 45 KiB at an MTU of 1,500. */
+    static final long SMALLEST_PORTION_BYTES = 32 * 1024;
+
+    private static final long LARGE_BYTES = 128 * 1024;
 
     /** A response that is unread for this long loses its connection, if another one finds no room. */
     static final long PATIENCE_MS = 15_000;
@@ -94,7 +96,7 @@ public final class ResponseRoom {
     /** Large records leave an eighth to the others. A huge one needs only half of the room, or it could never be read. */
     @GuardedBy("lock")
     private boolean fits(long bytes) {
-        long roomBytes = bytes > 2 * SMALLEST_PORTION_BYTES ? limitBytes - limitBytes / PORTIONS : limitBytes;
+        long roomBytes = bytes > LARGE_BYTES ? limitBytes - limitBytes / PORTIONS : limitBytes;
         return heldBytes + Math.min(bytes, limitBytes / 2) <= roomBytes;
     }
 

@@ -53,7 +53,7 @@ class FilteredReadsTest extends RecordFiltersFixture {
             fetch("t", FULL_BATCH);
         }
 
-        assertThat(sentBytes()).isBetween(60_000, 80_000);
+        assertThat(sentBytes()).isBetween(30_000, 50_000);
         assertThat(room.usage().refusals()).isZero();
     }
 

@@ -1,6 +1,8 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
+import io.gregor.transport.internal.limits.SocketBufferBudget;
+import io.gregor.transport.internal.limits.SocketBuffers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An accepted socket and the slot that it holds in the connection quotas. Shared: any thread.
+ * An accepted socket and what it holds of the connection quotas and the buffer budget. Shared: any thread.
  *
  * <pre>
  *  OPEN ──evict──▶ EVICTED ──discard──▶ CLOSED
@@ -29,13 +31,16 @@ public final class AcceptedSocket {
     private final SocketChannel socket;
     private final InetSocketAddress client;
     private final ListenerQuota quota;
+    private final SocketBuffers buffers;
     private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
 
     /** Behind a proxy, the client is not the peer of the socket. */
-    public AcceptedSocket(SocketChannel socket, InetSocketAddress client, ListenerQuota quota) {
+    public AcceptedSocket(
+            SocketChannel socket, InetSocketAddress client, ListenerQuota quota, SocketBufferBudget budget) {
         this.socket = socket;
         this.client = client;
         this.quota = quota;
+        this.buffers = new SocketBuffers(budget, socket);
         quota.occupySlot();
     }
 
@@ -53,6 +58,11 @@ public final class AcceptedSocket {
 
     ListenerQuota quota() {
         return quota;
+    }
+
+    /** Only the owning processor may use them. */
+    SocketBuffers buffers() {
+        return buffers;
     }
 
     boolean isGone() {

@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.request.OutgoingResponse;
+import io.gregor.transport.internal.limits.SocketBuffers;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import org.apache.kafka.common.network.TransportLayer;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.utils.Time;
  * socket is empty.
  */
 final class ChannelDriver {
+    private final TransportContext transport;
     private final Time time;
     private final ConnectionSet connections;
     private final FailedAuthentications refused;
@@ -23,12 +25,13 @@ final class ChannelDriver {
     private final DrainState drainState;
 
     ChannelDriver(
-            Time time,
+            TransportContext transport,
             ConnectionSet connections,
             FailedAuthentications refused,
             ChannelReader reader,
             DrainState drainState) {
-        this.time = time;
+        this.transport = transport;
+        this.time = transport.time();
         this.connections = connections;
         this.refused = refused;
         this.reader = reader;
@@ -186,6 +189,13 @@ final class ChannelDriver {
     private void write(ClientConnection connection) throws IOException {
         TransportLayer layer = connection.channel().layer();
         ResponseWriter writer = connection.writer();
+        if (writer.sizeBytes() >= SocketBuffers.LARGE_BYTES
+                || (connection.key().interestOps() & SelectionKey.OP_WRITE) != 0) {
+            connection
+                    .accepted()
+                    .buffers()
+                    .accountSend(transport.settings().sockets().sendBufferBytes());
+        }
         long written = writer.write(layer, output);
         long nowNs = time.nanoseconds();
         if (written > 0) {

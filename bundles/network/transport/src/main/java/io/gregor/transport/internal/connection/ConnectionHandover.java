@@ -3,9 +3,11 @@ package io.gregor.transport.internal.connection;
 import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
+import io.gregor.transport.internal.limits.SocketBuffers;
 import io.gregor.transport.internal.security.ConnectionSecurity;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;
+import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.Objects;
 import org.apache.kafka.common.utils.Utils;
@@ -42,7 +44,7 @@ public final class ConnectionHandover {
         DelegatingSelectionKey key = left.security().key();
         SocketChannel socket = (SocketChannel) key.channel();
         AcceptedSocket accepted = new AcceptedSocket(
-                socket, Objects.requireNonNull(left.security().metadata().address()), quota);
+                socket, Objects.requireNonNull(left.security().metadata().address()), quota, transport.socketBuffers());
         quota.inherit(accepted.address());
         ConnectionSecurity security = new ConnectionSecurity(
                 left.id(),
@@ -69,6 +71,7 @@ public final class ConnectionHandover {
         if (left.unwritten() != null) {
             connection.writer().inherit(left.unwritten());
         }
+        accountBuffers(connection, transport.settings().sockets());
         security.whenEnded(connection::wake);
         security.follow(left.security().task());
         return () -> {
@@ -76,6 +79,20 @@ public final class ConnectionHandover {
                 close(left);
             }
         };
+    }
+
+    /** The budget of this version begins empty, and a client that has stopped reading would never be counted. */
+    private static void accountBuffers(ClientConnection connection, TransportSettings.Sockets set) {
+        try {
+            if (connection.traffic().bytesOut() >= SocketBuffers.LARGE_BYTES) {
+                connection.accepted().buffers().accountSend(set.sendBufferBytes());
+            }
+            if (connection.traffic().bytesIn() >= SocketBuffers.LARGE_BYTES) {
+                connection.accepted().buffers().accountReceive(set.receiveBufferBytes());
+            }
+        } catch (IOException broken) {
+            // Its processor closes it at the next read or write.
+        }
     }
 
     /** Closes a connection that nobody takes. */

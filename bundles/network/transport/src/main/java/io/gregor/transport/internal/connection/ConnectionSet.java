@@ -162,6 +162,7 @@ public final class ConnectionSet {
         } finally {
             connection.key().cancel();
             connection.frames().close();
+            connection.accepted().buffers().release();
             connection.accepted().discard();
         }
         try {

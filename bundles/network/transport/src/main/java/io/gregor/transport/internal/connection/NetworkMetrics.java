@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.transport.internal.limits.RequestMemoryPool;
+import io.gregor.transport.internal.limits.SocketBufferBudget;
 import io.gregor.transport.internal.metrics.MetricScope;
 import io.gregor.transport.internal.metrics.SampleWindows;
 import java.util.Map;
@@ -22,6 +23,8 @@ public final class NetworkMetrics {
     private static final String EXPIRED_OF_ALL = "ExpiredConnectionsKilledCount";
     private static final String MEMORY_AVAILABLE = "MemoryPoolAvailable";
     private static final String MEMORY_USED = "MemoryPoolUsed";
+    private static final String BUFFERS_USED = "SocketBufferBudgetUsed";
+    private static final String BUFFERS_FIXED = "SocketBuffersFixedCount";
     private static final long NS_PER_MS = 1_000_000L;
 
     private final KafkaMetricsGroup ofServer;
@@ -61,6 +64,11 @@ public final class NetworkMetrics {
                 nowNs -> (double) memory.depleted().totalNs(nowNs) / NS_PER_MS);
     }
 
+    void show(SocketBufferBudget buffers) {
+        ofServer.newGauge(BUFFERS_USED, buffers::usedBytes);
+        ofServer.newGauge(BUFFERS_FIXED, buffers::fallbacks);
+    }
+
     /** Creates the counters of a new processor. */
     NetworkCounters counters() {
         return new NetworkCounters(new SampleWindows(time.nanoseconds(), windows.lengthNs(), windows.count()));
@@ -89,6 +97,8 @@ public final class NetworkMetrics {
         ofServer.removeMetric(EXPIRED_OF_ALL);
         ofServer.removeMetric(MEMORY_AVAILABLE);
         ofServer.removeMetric(MEMORY_USED);
+        ofServer.removeMetric(BUFFERS_USED);
+        ofServer.removeMetric(BUFFERS_FIXED);
         ofChannel.removeMetric(RESPONSE_QUEUE_SIZE);
         metrics.removeMetric(depletedPercent);
         metrics.removeMetric(depletedTime);

@@ -68,7 +68,7 @@ public final class Processor implements Runnable {
         this.refused = new FailedAuthentications(connections, transport);
         DrainState drainState = new DrainState();
         this.reader = new ChannelReader(transport, connections, delivery, refused, drainState);
-        ChannelDriver driver = new ChannelDriver(transport.time(), connections, refused, reader, drainState);
+        ChannelDriver driver = new ChannelDriver(transport, connections, refused, reader, drainState);
         this.guarded = new GuardedDriver(this, connections, delivery, driver);
         this.responses = new ResponseQueue(this, selection);
         this.newConnections = new NewConnections(this, transport, channels, selection.selector(), counters);

@@ -23,6 +23,11 @@ final class ResponseWriter {
         return send != null;
     }
 
+    /** The size of the whole response; 0 if there is none. */
+    long sizeBytes() {
+        return send == null ? 0 : send.size();
+    }
+
     /** Starts the next response. */
     void begin(OutgoingResponse response) {
         if (send != null) {

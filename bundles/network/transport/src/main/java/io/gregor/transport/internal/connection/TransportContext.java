@@ -11,6 +11,7 @@ import io.gregor.transport.internal.limits.ConnectionQuotas;
 import io.gregor.transport.internal.limits.ConnectionRateQuotas;
 import io.gregor.transport.internal.limits.ExcessConnections;
 import io.gregor.transport.internal.limits.RequestMemoryPool;
+import io.gregor.transport.internal.limits.SocketBufferBudget;
 import io.gregor.transport.internal.metrics.MetricScope;
 import io.gregor.transport.internal.metrics.RateLimitedLog;
 import io.gregor.transport.internal.metrics.SampleWindows;
@@ -42,6 +43,7 @@ public final class TransportContext {
     private final DisconnectListeners disconnectListeners = new DisconnectListeners();
     private final SecurityBundles securityBundles = new SecurityBundles();
     private final FrameBuffers frameBuffers = new FrameBuffers();
+    private final SocketBufferBudget socketBuffers;
     private final RefusedFrames refusedFrames;
     private final RateLimitedLog failures;
     private final ExcessConnections excess;
@@ -83,7 +85,9 @@ public final class TransportContext {
         this.settings = TransportSettings.of(config.values());
         this.logins = new LoginEvents(new NodeEvents(), settings.nodeId(), time);
         this.protection = Protection.of(role, config.values(), metrics, time, scope);
+        this.socketBuffers = new SocketBufferBudget(() -> settings().sockets().buffersMaxBytes(), time);
         this.metrics = new NetworkMetrics(metrics, time, scope, processors, protection.memory());
+        this.metrics.show(socketBuffers);
         this.refusedFrames = new RefusedFrames(time);
         this.failures = new RateLimitedLog(time);
         this.excess = new ExcessConnections(protection.quotas(), processors::connections);
@@ -126,6 +130,10 @@ public final class TransportContext {
 
     public RequestMemoryPool memory() {
         return protection.memory();
+    }
+
+    public SocketBufferBudget socketBuffers() {
+        return socketBuffers;
     }
 
     FrameBuffers frameBuffers() {

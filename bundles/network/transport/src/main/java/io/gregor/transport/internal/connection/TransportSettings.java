@@ -28,11 +28,15 @@ public record TransportSettings(
      * @param maxRequestBytes {@code socket.request.max.bytes}
      * @param sendBufferBytes {@code socket.send.buffer.bytes}, -1 for the operating system's
      * @param receiveBufferBytes {@code socket.receive.buffer.bytes}, -1 for the operating system's
+     * @param buffersMaxBytes {@code gregor.socket.buffers.max.bytes}, -1 for a share of the machine's memory
      */
-    public record Sockets(int maxRequestBytes, int sendBufferBytes, int receiveBufferBytes) {
+    public record Sockets(int maxRequestBytes, int sendBufferBytes, int receiveBufferBytes, long buffersMaxBytes) {
         public static Sockets of(AbstractKafkaConfig values) {
             return new Sockets(
-                    values.socketRequestMaxBytes(), values.socketSendBufferBytes(), values.socketReceiveBufferBytes());
+                    values.socketRequestMaxBytes(),
+                    values.socketSendBufferBytes(),
+                    values.socketReceiveBufferBytes(),
+                    values.getLong(GregorConfigs.SOCKET_BUFFERS_MAX_BYTES_CONFIG));
         }
     }
 

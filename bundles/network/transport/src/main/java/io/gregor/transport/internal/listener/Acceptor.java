@@ -69,8 +69,9 @@ final class Acceptor implements Runnable {
      *
      * @param leaving this node's sockets that close when the change is committed
      */
-    static Acceptor bind(TransportContext transport, Endpoint endpoint, List<ListeningSocket> leaving) {
-        ListeningSocket port = ListeningSocket.bind(endpoint, transport.settings(), leaving);
+    static Acceptor bind(
+            TransportContext transport, Endpoint endpoint, TransportSettings settings, List<ListeningSocket> leaving) {
+        ListeningSocket port = ListeningSocket.bind(endpoint, settings, leaving);
         LOGGER.info("port bound: listener={} address={}", endpoint.listener(), port.address());
         try {
             return new Acceptor(transport, port);

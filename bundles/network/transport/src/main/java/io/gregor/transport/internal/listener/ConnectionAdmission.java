@@ -167,7 +167,7 @@ final class ConnectionAdmission {
         if (!isExempt && !to.quota().tryAddress(address)) {
             return refuse(to, socket, address, "max.connections.per.ip is reached");
         }
-        AcceptedSocket accepted = new AcceptedSocket(socket, client, to.quota());
+        AcceptedSocket accepted = new AcceptedSocket(socket, client, to.quota(), transport.socketBuffers());
         transport.excess().closeIfOver();
         return accepted;
     }

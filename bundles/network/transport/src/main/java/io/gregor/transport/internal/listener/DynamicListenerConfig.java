@@ -10,8 +10,10 @@ import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.InterBrokerKeys;
 import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.network.OwnSockets;
+import io.gregor.shared.tls.SslEngineChoice;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
+import io.gregor.transport.internal.connection.TransportSettings;
 import io.gregor.transport.internal.listener.ListenerPlan.Assignment;
 import io.gregor.transport.internal.listener.ListenerPlan.Existing;
 import io.gregor.transport.internal.security.CertificateUse;
@@ -45,6 +47,7 @@ final class DynamicListenerConfig implements NodeReconfigurable {
             SocketServerConfigs.LISTENERS_CONFIG,
             SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG,
             SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG,
+            SocketServerConfigs.SOCKET_RECEIVE_BUFFER_BYTES_CONFIG,
             BrokerSecurityConfigs.CONNECTIONS_MAX_REAUTH_MS_CONFIG,
             GregorConfigs.LISTENER_DRAIN_ON_CHANGE_CONFIG);
 
@@ -121,7 +124,8 @@ final class DynamicListenerConfig implements NodeReconfigurable {
                                 listener.setup().acceptor().port().address()))
                         .toList(),
                 List.copyOf(settings.keySet()));
-        PreparedListeners prepared = new PreparedListeners(socketServer, transport, change, plan);
+        PreparedListeners prepared = new PreparedListeners(
+                socketServer, transport, change, needsNewSockets(change) ? plan.leavingAll() : plan);
         unreadable.forEach(prepared::waits);
         try {
             for (Assignment assignment : plan.assignments()) {
@@ -138,8 +142,21 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         return prepared;
     }
 
+    /**
+     * A listening socket with a fixed receive buffer cannot go back to the kernel's sizing. The size has to be on that socket, because
+     * the handshake limits a connection's window by it.
+     */
+    private static boolean needsNewSockets(ConfigChange change) {
+        return change.after().values().socketReceiveBufferBytes() == TransportSettings.SYSTEM_DEFAULT
+                && change.before().values().socketReceiveBufferBytes() != TransportSettings.SYSTEM_DEFAULT;
+    }
+
     /** Judges whether a listener's clients would still reach and accept it. Only for the brokers can that be certain. */
     private void judge(PreparedListeners prepared, ConfigChange change, String name) {
+        Optional<String> noEngine = SslEngineChoice.unmet(change.after(), name);
+        if (noEngine.isPresent() && SslEngineChoice.unmet(change.before(), name).isEmpty()) {
+            throw new ConfigException(noEngine.get());
+        }
         OwnSockets.misdirection(change.after(), name)
                 .filter(doubt -> !OwnSockets.misdirection(change.before(), name).equals(Optional.of(doubt)))
                 .ifPresent(
@@ -172,7 +189,7 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         Endpoint endpoint = assignment.endpoint();
         Acceptor acceptor;
         try {
-            acceptor = assignment.socketOf().map(prepared::acceptorOf).orElseGet(() -> bind(prepared, endpoint));
+            acceptor = acceptor(prepared, assignment, rules.change());
         } catch (CannotBindException e) {
             if (!rules.toleratesAddress(endpoint)) {
                 throw ListenerSetupException.ofAddress(e);
@@ -237,8 +254,19 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         }
     }
 
-    private Acceptor bind(PreparedListeners prepared, Endpoint endpoint) {
-        Acceptor acceptor = Acceptor.bind(transport, endpoint, prepared.leavingPorts());
+    /** Returns the acceptor that the plan assigns, or binds a new one. */
+    private Acceptor acceptor(PreparedListeners prepared, Assignment assignment, ConfigChange change) {
+        Optional<Acceptor> assigned = assignment.socketOf().map(prepared::acceptorOf);
+        if (assigned.isPresent() && !needsNewSockets(change)) {
+            return assigned.get();
+        }
+        Endpoint wanted = assignment.endpoint();
+        int port = assigned.map(previous -> previous.port().port()).orElse(wanted.port());
+        Acceptor acceptor = Acceptor.bind(
+                transport,
+                new Endpoint(wanted.listener(), wanted.securityProtocol(), wanted.host(), port),
+                TransportSettings.of(change.after().values()),
+                prepared.leavingPorts());
         prepared.bound(acceptor);
         return acceptor;
     }

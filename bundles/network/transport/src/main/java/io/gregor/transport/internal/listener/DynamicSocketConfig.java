@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies changes of the request size limit, the socket buffer sizes and the drain timeout. The size limit applies from
- * the next request, a buffer size from the next connection. Immutable; called on the reconfiguration thread.
+ * Applies changes of the request size limit, the socket buffers and the drain timeout. The size limit applies from
+ * the next request, a buffer size from the next connection. {@link DynamicListenerConfig} takes the receive buffer back to -1.
+ * Immutable; called on the reconfiguration thread.
  */
 final class DynamicSocketConfig implements NodeReconfigurable {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.SocketSettings");
@@ -27,6 +28,7 @@ final class DynamicSocketConfig implements NodeReconfigurable {
             SocketServerConfigs.SOCKET_REQUEST_MAX_BYTES_CONFIG,
             SocketServerConfigs.SOCKET_SEND_BUFFER_BYTES_CONFIG,
             SocketServerConfigs.SOCKET_RECEIVE_BUFFER_BYTES_CONFIG,
+            GregorConfigs.SOCKET_BUFFERS_MAX_BYTES_CONFIG,
             GregorConfigs.LISTENER_DRAIN_TIMEOUT_MS_CONFIG);
 
     private final TransportContext transport;
@@ -50,17 +52,10 @@ final class DynamicSocketConfig implements NodeReconfigurable {
         LockOutRules.checkLimits(change);
         checkBuffer(SocketServerConfigs.SOCKET_SEND_BUFFER_BYTES_CONFIG, next.sendBufferBytes());
         checkBuffer(SocketServerConfigs.SOCKET_RECEIVE_BUFFER_BYTES_CONFIG, next.receiveBufferBytes());
-        if (next.receiveBufferBytes() == TransportSettings.SYSTEM_DEFAULT
-                && now.receiveBufferBytes() != TransportSettings.SYSTEM_DEFAULT) {
-            throw new ConfigException(
-                    SocketServerConfigs.SOCKET_RECEIVE_BUFFER_BYTES_CONFIG,
-                    next.receiveBufferBytes(),
-                    "a listening socket cannot go back to the operating system's size; name a size, or set the key in"
-                            + " server.properties and restart");
-        }
         return PreparedChange.of(() -> {
             transport.settings(transport.settings().with(next, drainTimeoutMs));
-            if (next.receiveBufferBytes() != now.receiveBufferBytes()) {
+            if (next.receiveBufferBytes() != now.receiveBufferBytes()
+                    && next.receiveBufferBytes() != TransportSettings.SYSTEM_DEFAULT) {
                 ports.get().forEach(port -> receiveBuffer(port, next.receiveBufferBytes()));
             }
         });

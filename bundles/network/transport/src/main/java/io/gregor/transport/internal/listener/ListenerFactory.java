@@ -44,7 +44,7 @@ final class ListenerFactory {
     Listener bind(Endpoint endpoint, NodeConfig config) {
         ListenerSettings settings = ListenerSettings.of(endpoint, config.values());
         ListenerLimits limits = QuotaSettings.of(ListenerName.normalised(endpoint.listener()), config.values());
-        Acceptor acceptor = Acceptor.bind(transport, endpoint, List.of());
+        Acceptor acceptor = Acceptor.bind(transport, endpoint, transport.settings(), List.of());
         return listener(new Listener.Setup(endpoint, settings, null, acceptor), limits);
     }
 

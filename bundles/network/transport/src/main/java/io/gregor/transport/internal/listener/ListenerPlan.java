@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 
 /**
@@ -39,6 +40,13 @@ record ListenerPlan(List<Assignment> assignments, List<String> leaving) {
             return (keepsFreePort || next.port() == address.getPort())
                     && ListeningSocket.isHost(address.getAddress(), next);
         }
+    }
+
+    /** Returns the same plan for a change that replaces every socket by a new one at its address. */
+    ListenerPlan leavingAll() {
+        Stream<String> assigned = assignments.stream().flatMap(one -> one.socketOf().stream());
+        return new ListenerPlan(
+                assignments, Stream.concat(leaving.stream(), assigned).toList());
     }
 
     /** Finds a socket for each listener of a configuration. */

@@ -298,7 +298,10 @@ class HandshakeOffloadingTest {
         accepted.configureBlocking(false);
         quota.tryAcquireSlot(() -> {});
         quota.tryAddress(client.getLocalAddress());
-        processor.offer(new AcceptedSocket(accepted, (InetSocketAddress) client.getLocalSocketAddress(), quota), true);
+        processor.offer(
+                new AcceptedSocket(
+                        accepted, (InetSocketAddress) client.getLocalSocketAddress(), quota, transport.socketBuffers()),
+                true);
         return client;
     }
 

@@ -214,7 +214,10 @@ abstract class InlineFixture {
         accepted.configureBlocking(false);
         quota.tryAcquireSlot(() -> {});
         quota.tryAddress(socket.getLocalAddress());
-        processor.offer(new AcceptedSocket(accepted, (InetSocketAddress) socket.getLocalSocketAddress(), quota), true);
+        processor.offer(
+                new AcceptedSocket(
+                        accepted, (InetSocketAddress) socket.getLocalSocketAddress(), quota, transport.socketBuffers()),
+                true);
         return new Client(socket);
     }
 }

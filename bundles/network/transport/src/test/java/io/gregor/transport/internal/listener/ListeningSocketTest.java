@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 class ListeningSocketTest {
     private static final String HOST = "127.0.0.1";
     private static final TransportSettings SETTINGS =
-            new TransportSettings(1, 50, new TransportSettings.Sockets(1024, -1, 65_536), -1, 0, 0);
+            new TransportSettings(1, 50, new TransportSettings.Sockets(1024, -1, 65_536, -1), -1, 0, 0);
 
     private final List<ListeningSocket> sockets = new ArrayList<>();
 

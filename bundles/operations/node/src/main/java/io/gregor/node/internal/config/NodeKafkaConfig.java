@@ -2,7 +2,7 @@ package io.gregor.node.internal.config;
 
 import io.gregor.engine.coordinator.Assignors;
 import io.gregor.internal.node.Role;
-import io.gregor.shared.pem.PemSslEngineFactory;
+import io.gregor.shared.tls.ListenerSslEngineFactory;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -53,8 +53,8 @@ public final class NodeKafkaConfig extends AbstractKafkaConfig {
     @Override
     public Map<String, Object> valuesWithPrefixOverride(String prefix) {
         Map<String, Object> values = super.valuesWithPrefixOverride(prefix);
-        if (PemSslEngineFactory.replaces(values.get(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG))) {
-            values.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, PemSslEngineFactory.class);
+        if (ListenerSslEngineFactory.replaces(values.get(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG))) {
+            values.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, ListenerSslEngineFactory.class);
         }
         return values;
     }
