@@ -22,6 +22,7 @@
     <module>bundles/base/engine</module>
     <module>bundles/base/api</module>
     <module>bundles/base/internal-api</module>
+    <module>launcher/boringssl</module>
     <module>bundles/base/shared</module>
     <module>sdk/testing</module>
     <module>sdk/testkit</module>
@@ -83,7 +84,10 @@
     <!-- what we run on -->
     <kafka.version>4.4.0</kafka.version>
     <jose4j.version>0.9.6</jose4j.version>
-    <lz4.version>1.11.2</lz4.version>
+    <lz4.version>1.14.1</lz4.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <tcnative.version>2.0.85.Final</tcnative.version>
     <felix.framework.version>7.0.5</felix.framework.version>
     <felix.scr.version>2.2.18</felix.scr.version>
     <felix.configadmin.version>1.9.26</felix.configadmin.version>
@@ -102,7 +106,7 @@
     <jline.version>3.30.17</jline.version>
     <snakeyaml.version>2.10</snakeyaml.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.37</logback.version>
+    <logback.version>1.6.8</logback.version>
 
     <!-- what the two APIs are compared with: jars in .mvn/baseline, put there by .mvn/baseline/renew -->
     <api.baseline>0.3.1-e2186e9e</api.baseline>
@@ -533,6 +537,24 @@ Import-Package: !org.jspecify.annotations,!com.google.errorprone.annotations.*,*
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <version>${clean.plugin.version}</version>
+        <executions>
+          <!-- A bundle repacks all jars in this folder, so it would get both versions of an updated library. -->
+          <execution>
+            <id>previous-libraries</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -25,6 +25,11 @@
       <artifactId>internal-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gregor</groupId>
+      <artifactId>boringssl</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>osgi.core</artifactId>
     </dependency>

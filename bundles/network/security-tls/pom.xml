@@ -40,6 +40,18 @@
       <groupId>io.gregor</groupId>
       <artifactId>testing</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <version>${netty.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <version>${tcnative.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

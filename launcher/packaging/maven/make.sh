@@ -3,7 +3,7 @@
 
 # The modules that users program against, and those that only have to be on their class path.
 maven_apis=(bundles/base/api sdk/gregor-client sdk/gregor-junit sdk/rules sdk/test-support sdk/testing)
-maven_dependencies=(bundles/base/engine launcher launcher/tools sdk/testkit)
+maven_dependencies=(bundles/base/engine launcher launcher/boringssl launcher/tools sdk/testkit)
 
 # built_file PARAMETER FILE: a parameter of deploy-file that names a file of the source tree.
 built_file() {

@@ -94,6 +94,14 @@
         <include>*/**/*LICENSE*</include>
         <include>*/**/NOTICE*</include>
       </includes>
+      <excludes>
+        <exclude>netty-tcnative-boringssl-static-*/**</exclude>
+      </excludes>
+    </fileSet>
+    <!-- Each platform's jar has the same texts. -->
+    <fileSet>
+      <directory>target/licenses/netty-tcnative-boringssl-static-linux-x86_64/META-INF</directory>
+      <outputDirectory>licenses/netty-tcnative-boringssl-static</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>../bundles/base/engine/target/licenses</directory>
@@ -131,6 +139,8 @@
         <include>org.osgi:org.osgi.service.log</include>
         <include>org.slf4j:slf4j-api</include>
         <include>ch.qos.logback:*</include>
+        <include>io.gregor:boringssl</include>
+        <include>io.netty:*</include>
       </includes>
     </dependencySet>
     <!-- The process that compiles source files. It is below lib/, because an update of any release copies that folder. -->

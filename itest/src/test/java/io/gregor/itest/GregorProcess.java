@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.network.ListenerName;
 import org.awaitility.Awaitility;
 
 /**
@@ -151,6 +153,9 @@ public final class GregorProcess implements AutoCloseable {
                 && overrides.stream().noneMatch(override -> override.startsWith(NO_HTTP))) {
             options.addAll(List.of("--override", NO_HTTP));
         }
+        if (distribution.equals(DISTRIBUTION)) {
+            sslEngines().forEach(setting -> options.addAll(List.of("--override", setting)));
+        }
         for (String override : overrides) {
             if (!override.startsWith(JVM_OPTION)) {
                 options.addAll(List.of("--override", override));
@@ -162,6 +167,15 @@ public final class GregorProcess implements AutoCloseable {
                 Program.gregor(distribution).shortLived().withJvmOptions(jvmOptions),
                 distribution.resolve("config").resolve(config),
                 options);
+    }
+
+    /** Gives each TLS listener that the node starts with the engine in {@code -Dgregor.it.ssl.engine}, if that is set. */
+    private Stream<String> sslEngines() {
+        return Stream.ofNullable(System.getProperty("gregor.it.ssl.engine")).flatMap(engine -> overrides.stream()
+                .filter(override -> override.startsWith("listener.security.protocol.map="))
+                .flatMap(map ->
+                        Pattern.compile("(\\w+):(?:SASL_)?SSL").matcher(map).results())
+                .map(entry -> new ListenerName(entry.group(1)).configPrefix() + "gregor.ssl.engine=" + engine));
     }
 
     /** Starts the node again after {@link #stop} or {@link #kill}, and waits until it responds. */

@@ -34,6 +34,9 @@ class ImportRuleTest {
     private static final String RULES = "io.gregor.rules..";
     private static final String CLIENT = "io.gregor.client..";
 
+    /** A library on the class path. */
+    private static final String BORINGSSL = "io.gregor.boringssl..";
+
     /** Who imports a resident package besides, or instead of, the bundle of its name. */
     private static final Map<String, List<String>> FURTHER_OWNERS = Map.of(
             "coordinator", List.of("io.gregor.groups..", RESIDENT + "groups..", "io.gregor.transactions.."),
@@ -77,7 +80,7 @@ class ImportRuleTest {
                 .resideInAPackage(own)
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.gregor..")
-                        .and(resideOutsideOfPackages(own, API, INTERNAL_API, ENGINE, SHARED, RULES, CLIENT)))
+                        .and(resideOutsideOfPackages(own, API, INTERNAL_API, ENGINE, SHARED, RULES, CLIENT, BORINGSSL)))
                 .check(product);
     }
 

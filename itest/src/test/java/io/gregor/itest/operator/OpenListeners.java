@@ -36,6 +36,12 @@ final class OpenListeners implements Subject {
         return open.getOrDefault(node, Map.of());
     }
 
+    /** Whether a listener is open with TLS, and the file of its key store exists. */
+    boolean canReload(Node node, String name) {
+        Listener listener = of(node).get(name);
+        return listener != null && listener.hasTls() && machines.has(node, Store.of(node.layers(), name));
+    }
+
     @Override
     public Ruling judge(Node node, Layers before, Layers after) {
         Ruling ruling =

@@ -52,7 +52,7 @@ final class RandomOperator implements AutoCloseable {
                 new HiddenEdits()));
         plugins = new PluginFiles(site, new Dice(~seed));
         masks = new Masks(site, new Dice(Long.rotateLeft(seed, Integer.SIZE)));
-        stateFiles = new StateFiles(site, changes, new Dice(seed * seed));
+        stateFiles = new StateFiles(site, changes, open, new Dice(seed * seed), this::follow);
         if (hasPlugins) {
             subjects.add(new ServedPlugins(plugins));
         }
@@ -125,8 +125,12 @@ final class RandomOperator implements AutoCloseable {
         check(step.isAtOnce());
     }
 
-    private void check(boolean isAfterCommand) {
+    private void follow() {
         subjects.forEach(subject -> site.nodes().forEach(subject::follow));
+    }
+
+    private void check(boolean isAfterCommand) {
+        follow();
         if (isAfterCommand) {
             subjects.forEach(subject -> site.running().forEach(subject::checkAtOnce));
         }

@@ -10,26 +10,18 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's default {@code ssl.engine.factory.class}: Kafka's factory, which here also reads PEM as OpenSSL writes it.
+ * Kafka's factory of SSL engines, which here also reads PEM as OpenSSL writes it.
  * The key of a PEM store has no password in {@link #keystore}. Shared: any thread, once it is configured.
  */
-public final class PemSslEngineFactory extends DefaultSslEngineFactory {
+public class PemSslEngineFactory extends DefaultSslEngineFactory {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.internal.pem.PemSslEngineFactory");
 
     private final AtomicBoolean hasConnected = new AtomicBoolean();
     private volatile Optional<String> trustProblem = Optional.empty();
-
-    /** Whether this factory is used for a value of {@code ssl.engine.factory.class}, which may be another bundle's copy. */
-    public static boolean replaces(@Nullable Object configured) {
-        return configured == null
-                || configured.equals(DefaultSslEngineFactory.class)
-                || (configured instanceof Class<?> type && type.getName().equals(PemSslEngineFactory.class.getName()));
-    }
 
     @Override
     public void configure(Map<String, ?> settings) {
@@ -50,10 +42,15 @@ public final class PemSslEngineFactory extends DefaultSslEngineFactory {
 
     @Override
     public SSLEngine createClientSslEngine(String host, int port, String endpointIdentification) {
+        warnOfEmptyTrust();
+        return super.createClientSslEngine(host, port, endpointIdentification);
+    }
+
+    /** Logs the {@link #trustProblem} at the first outgoing connection. */
+    protected final void warnOfEmptyTrust() {
         if (hasConnected.compareAndSet(false, true)) {
             trustProblem.ifPresent(problem -> LOGGER.warn("outgoing TLS connections fail: {}", problem));
         }
-        return super.createClientSslEngine(host, port, endpointIdentification);
     }
 
     /** A custom trust manager may get its certificates without a trust store. */

@@ -2,6 +2,7 @@ package io.gregor.metadata.internal;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +64,7 @@ public record OutgoingSettings(
     public boolean uses(String key) {
         String prefix = listener.configPrefix();
         return key.startsWith(prefix + "ssl.")
+                || key.equals(prefix + GregorConfigs.SSL_ENGINE_CONFIG)
                 || (key.startsWith(prefix) && key.indexOf("sasl.", prefix.length()) >= 0);
     }
 

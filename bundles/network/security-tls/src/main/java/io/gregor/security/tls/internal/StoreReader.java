@@ -3,6 +3,7 @@ package io.gregor.security.tls.internal;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.shared.pem.PemSslEngineFactory;
 import io.gregor.shared.pem.StoreStamp;
+import io.gregor.shared.tls.ListenerSslEngineFactory;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -76,15 +77,18 @@ final class StoreReader {
 
     private SslEngineFactory factory(Map<String, Object> settings) {
         Object named = settings.get(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG);
-        if (PemSslEngineFactory.replaces(named)) {
-            return new PemSslEngineFactory();
+        if (ListenerSslEngineFactory.replaces(named)) {
+            return new ListenerSslEngineFactory();
         }
         if (!(named instanceof Class<?> type) || !SslEngineFactory.class.isAssignableFrom(type)) {
             throw errors.of(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG + "=" + named
                     + " must be a class that implements " + SslEngineFactory.class.getName());
         }
         try {
+            ListenerSslEngineFactory.checkOther(settings, type);
             return (SslEngineFactory) Utils.newInstance(type);
+        } catch (ConfigException refused) {
+            throw errors.of(StoreErrors.reasons(refused));
         } catch (RuntimeException | LinkageError e) {
             throw errors.of(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG + "=" + type.getName() + " cannot be made: "
                     + StoreErrors.reasons(e));

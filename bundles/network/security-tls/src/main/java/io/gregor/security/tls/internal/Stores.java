@@ -1,6 +1,7 @@
 package io.gregor.security.tls.internal;
 
 import io.gregor.shared.pem.StoreStamp;
+import io.gregor.shared.tls.ListenerSslEngineFactory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,10 @@ record Stores(
         List<StoredCertificate> certificates,
         StoreStamp stamp,
         long readMs) {
+    boolean isBoringSsl() {
+        return engines instanceof ListenerSslEngineFactory ofNode && ofNode.isBoringSsl();
+    }
+
     /** The certificate of a store that expires first. */
     Optional<StoredCertificate> firstToExpire(StoreKind kind) {
         return of(kind).stream().min(Comparator.comparingLong(StoredCertificate::notAfterMs));
@@ -39,6 +44,6 @@ record Stores(
                 .map(one -> one.subject() + " serial=" + one.serial() + " until="
                         + one.certificate().getNotAfter().toInstant())
                 .collect(Collectors.joining("; "));
-        return keys + ", trusts " + of(StoreKind.TRUST).size();
+        return keys + ", trusts " + of(StoreKind.TRUST).size() + (isBoringSsl() ? ", engine=boringssl" : "");
     }
 }

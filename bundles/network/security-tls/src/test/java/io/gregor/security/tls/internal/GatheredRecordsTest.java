@@ -18,9 +18,11 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import javax.net.ssl.SSLEngine;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
@@ -39,27 +41,47 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GatheredRecordsTest {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-    private static final ChannelMetadataRegistry FACTS =
+    static final ChannelMetadataRegistry FACTS =
             Fake.of(ChannelMetadataRegistry.class, (proxy, method, arguments) -> null);
     private static final int RECORD_BYTES = 16 * 1024;
 
     @TempDir
     Path folder;
 
-    private SslEngineFactory engines;
+    private SslEngineFactory ofClient;
+    private SslEngineFactory ofServer;
     private Selector selector;
 
     @BeforeEach
     void readStores() throws IOException {
-        Path store = Pem.file(folder.resolve("store.pem"), "first");
-        engines = new StoreReader(Pem.listener(Map.of(
-                        "ssl.keystore.location",
-                        store.toString(),
-                        "ssl.truststore.certificates",
-                        Pem.password(Pem.text("authority")))))
-                .read(0)
-                .engines();
+        ofClient = engines(Map.of());
+        ofServer = engines(serverSettings());
         selector = Selector.open();
+    }
+
+    private SslEngineFactory engines(Map<String, Object> own) throws IOException {
+        Map<String, Object> settings = new HashMap<>(own);
+        settings.put(
+                "ssl.keystore.location",
+                Pem.file(folder.resolve("store.pem"), "first").toString());
+        settings.put("ssl.truststore.certificates", Pem.password(Pem.text("authority")));
+        return new StoreReader(Pem.listener(settings)).read(0).engines();
+    }
+
+    Map<String, Object> serverSettings() {
+        return Map.of();
+    }
+
+    SslTransportLayer serverLayer(SelectionKey key, SSLEngine engine) {
+        return new GatheringSslTransportLayer("server", key, engine, FACTS);
+    }
+
+    SslEngineFactory serverEngines() {
+        return ofServer;
+    }
+
+    SSLEngine clientEngine() {
+        return ofClient.createClientSslEngine("localhost", 1, "");
     }
 
     @AfterEach
@@ -177,12 +199,7 @@ class GatheredRecordsTest {
         pair.client.socketChannel().shutdownOutput();
         ByteBuffer received = ByteBuffer.allocate(100_000);
 
-        assertThatThrownBy(() -> {
-                    while (true) {
-                        pair.server.read(received);
-                    }
-                })
-                .isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> readForEver(pair.server, received)).isInstanceOf(EOFException.class);
         assertThat(received.position()).isEqualTo(sent);
     }
 
@@ -203,17 +220,57 @@ class GatheredRecordsTest {
                 .isInstanceOf(IOException.class);
     }
 
-    private Pair connect(int sendBufferBytes) throws IOException {
+    @Test
+    void bytesBeforeCloseNotifyArriveAndThenTheEnd() throws IOException {
+        Pair pair = connect(100_000);
+        int sent = pair.client.write(ByteBuffer.allocate(40_000));
+        pair.client.close();
+        ByteBuffer received = ByteBuffer.allocateDirect(100_000);
+
+        assertThatThrownBy(() -> readForEver(pair.server, received)).isInstanceOf(IOException.class);
+        assertThat(received.position()).isEqualTo(sent);
+    }
+
+    /** For the JDK, a further handshake in TLS 1.3 is a key update, which asks the server for one too. */
+    @Test
+    void bothSidesGoOnAfterKeyUpdates() throws IOException {
+        SSLEngine client = clientEngine();
+        Pair pair = connect(100_000, client);
+        for (int update = 0; update < 50; update++) {
+            ByteBuffer request = ByteBuffer.allocate(1);
+            ByteBuffer response = ByteBuffer.allocate(40_000);
+            client.beginHandshake();
+
+            pair.client.write(ByteBuffer.wrap(new byte[] {(byte) update}));
+            while (request.hasRemaining()) {
+                pair.server.read(request);
+            }
+            assertThat(pair.server.write(response.duplicate())).isEqualTo(response.capacity());
+            pair.finish(response);
+
+            assertThat(request.get(0)).isEqualTo((byte) update);
+        }
+    }
+
+    static void readForEver(SslTransportLayer layer, ByteBuffer target) throws IOException {
+        while (!Thread.currentThread().isInterrupted()) {
+            layer.read(target);
+        }
+    }
+
+    Pair connect(int sendBufferBytes) throws IOException {
+        return connect(sendBufferBytes, clientEngine());
+    }
+
+    Pair connect(int sendBufferBytes, SSLEngine clientEngine) throws IOException {
         try (ServerSocketChannel listener =
                 ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             SelectionKey client = register(SocketChannel.open(listener.getLocalAddress()));
             SelectionKey server =
                     register(listener.accept().setOption(StandardSocketOptions.SO_SNDBUF, sendBufferBytes));
             Pair pair = new Pair(
-                    SslTransportLayer.create(
-                            "client", client, engines.createClientSslEngine("localhost", 1, ""), FACTS),
-                    new GatheringSslTransportLayer(
-                            "server", server, engines.createServerSslEngine("127.0.0.1", 1), FACTS));
+                    SslTransportLayer.create("client", client, clientEngine, FACTS),
+                    serverLayer(server, ofServer.createServerSslEngine("127.0.0.1", 1)));
             shakeHands(pair);
             return pair;
         }
@@ -241,7 +298,7 @@ class GatheredRecordsTest {
         }
     }
 
-    private record Pair(SslTransportLayer client, SslTransportLayer server) {
+    record Pair(SslTransportLayer client, SslTransportLayer server) {
         /** Flushes only what the server reports as pending, as a processor does. */
         void finish(ByteBuffer received) throws IOException {
             while (received.hasRemaining()) {

@@ -1,9 +1,11 @@
 package io.gregor.node.internal.config;
 
+import io.gregor.shared.keys.GregorConfigs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.network.SocketServerConfigs;
@@ -37,6 +39,7 @@ final class ValueRules {
         rules.logs();
         rules.replication();
         rules.sockets();
+        rules.sslEngine();
         rules.principals();
         rules.groups();
     }
@@ -165,6 +168,23 @@ final class ValueRules {
                     "",
                     "must be host:number,…, for example 127.0.0.1:200");
         }
+    }
+
+    /** Release 0.3 ignores the key with a listener's prefix, but would not start with the bare one. */
+    private void sslEngine() {
+        String key = GregorConfigs.SSL_ENGINE_CONFIG;
+        require(
+                !settings.isSet(key),
+                key,
+                config.getString(key),
+                "is for one listener; write listener.name.NAME." + key);
+        String ofConsole = "listener.name.https." + key;
+        require(
+                !settings.isSet(ofConsole)
+                        || config.effectiveListenerSecurityProtocolMap().containsKey(new ListenerName("HTTPS")),
+                ofConsole,
+                config.originals().getOrDefault(ofConsole, ""),
+                "is only for Kafka's protocol: the console always uses the JDK's engine, remove it");
     }
 
     private void principals() {

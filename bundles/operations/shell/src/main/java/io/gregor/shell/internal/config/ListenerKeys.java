@@ -25,6 +25,7 @@ public final class ListenerKeys {
             BrokerSecurityConfigs.CONNECTIONS_MAX_REAUTH_MS_CONFIG,
             GregorConfigs.CHANNEL_LAYER_CONFIG,
             GregorConfigs.AUTHENTICATOR_CONFIG,
+            GregorConfigs.SSL_ENGINE_CONFIG,
             GregorConfigs.PROXY_PROTOCOL_ADDRESSES_CONFIG,
             GregorConfigs.LISTENER_DRAIN_ON_CHANGE_CONFIG);
 

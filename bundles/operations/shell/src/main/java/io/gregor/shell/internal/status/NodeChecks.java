@@ -22,6 +22,7 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.text.Printable;
+import io.gregor.shared.tls.SslEngineChoice;
 import io.gregor.shared.topics.IgnoredGuards;
 import io.gregor.shell.internal.command.ByRole;
 import java.io.File;
@@ -171,6 +172,11 @@ public final class NodeChecks {
                     limits + "=false: a filter that hangs can stop this node; unset it after debugging",
                     "config:show " + limits));
         }
+        live.current().roles().stream()
+                .flatMap(role -> live.current().listeners(role).stream())
+                .flatMap(listener -> SslEngineChoice.unmet(live.current(), listener.listener()).stream())
+                .forEach(line -> found.add(
+                        Condition.of(WARNING, SETTING, "", "TLS uses the JDK's engine: " + line, "listener:list")));
         List<String> keys = live.failedKeys();
         if (!keys.isEmpty()) {
             found.add(Condition.of(

@@ -1,0 +1,97 @@
+package io.gregor.shared.tls;
+
+import io.gregor.boringssl.BoringSsl;
+import java.security.PrivateKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SslConfigs;
+
+/** Makes the {@code ssl.*} keys mean for BoringSSL what they mean for the JDK, and refuses what it cannot honour. Immutable. */
+final class BoringSslTerms {
+    private static final String TLS_12 = "TLSv1.2";
+    private static final String TLS_13 = "TLSv1.3";
+
+    /** BoringSSL always offers all three. */
+    private static final List<String> SUITES_OF_13 =
+            List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+
+    /** Java lists this signal among the suites. */
+    private static final String NO_SUITE = "TLS_EMPTY_RENEGOTIATION_INFO_SCSV";
+
+    private static final Set<String> KEY_ALGORITHMS = Set.of("RSA", "EC");
+
+    private final Map<String, ?> settings;
+
+    /** Throws a ConfigException if the settings name a part of the JDK's engine. */
+    BoringSslTerms(Map<String, ?> settings) {
+        this.settings = settings;
+        for (String key : List.of(SslConfigs.SSL_PROVIDER_CONFIG, SslConfigs.SSL_SECURE_RANDOM_IMPLEMENTATION_CONFIG)) {
+            if (settings.get(key) != null) {
+                throw refusal(key + "=" + settings.get(key), "it has its own cryptography; unset that key");
+            }
+        }
+    }
+
+    /** Returns the terms of the JDK's engine for the same settings, as far as BoringSSL has them. */
+    SSLParameters like(SSLEngine ofJdk) {
+        SSLParameters terms = ofJdk.getSSLParameters();
+        List<String> protocols =
+                supported(terms.getProtocols(), Set.of(TLS_12, TLS_13), SslConfigs.SSL_ENABLED_PROTOCOLS_CONFIG);
+        List<String> suites =
+                supported(terms.getCipherSuites(), BoringSsl.cipherSuites(), SslConfigs.SSL_CIPHER_SUITES_CONFIG);
+        List<String> of13 = suites.stream().filter(SUITES_OF_13::contains).toList();
+        if (of13.isEmpty()) {
+            protocols.remove(TLS_13);
+        }
+        if (of13.size() == suites.size()) {
+            protocols.remove(TLS_12);
+        }
+        if (protocols.isEmpty()) {
+            throw refusal(
+                    SslConfigs.SSL_CIPHER_SUITES_CONFIG + "=" + String.join(",", suites),
+                    "no enabled protocol has one of these suites; add one");
+        }
+        if (protocols.contains(TLS_13) && !of13.containsAll(SUITES_OF_13)) {
+            throw refusal(
+                    SslConfigs.SSL_CIPHER_SUITES_CONFIG + "=" + String.join(",", suites),
+                    "with TLS 1.3 it offers each of " + String.join(",", SUITES_OF_13)
+                            + "; allow all three or none, in jdk.tls.disabledAlgorithms too");
+        }
+        terms.setProtocols(protocols.toArray(String[]::new));
+        terms.setCipherSuites(suites.toArray(String[]::new));
+        return terms;
+    }
+
+    /** Leaves out those of the JDK's defaults that BoringSSL lacks, and refuses those that the operator has listed. */
+    private List<String> supported(String[] enabled, Set<String> available, String key) {
+        List<String> kept = new ArrayList<>(List.of(enabled));
+        kept.remove(NO_SUITE);
+        List<String> lacking =
+                kept.stream().filter(name -> !available.contains(name)).toList();
+        if (!lacking.isEmpty() && settings.get(key) instanceof List<?> listed && !listed.isEmpty()) {
+            throw refusal(
+                    key + "=" + String.join(",", kept), "it lacks " + String.join(",", lacking) + "; remove that");
+        }
+        kept.removeAll(lacking);
+        return kept;
+    }
+
+    /** Refuses a key that BoringSSL cannot sign with, such as one that stays in a hardware module. */
+    void check(String alias, PrivateKey key) {
+        if (!KEY_ALGORITHMS.contains(key.getAlgorithm()) || key.getEncoded() == null) {
+            throw refusal(
+                    "the private key with alias=" + alias + " algorithm=" + key.getAlgorithm(),
+                    "it needs an RSA or EC key that the key store hands out; use such a key");
+        }
+    }
+
+    static ConfigException refusal(String what, String why) {
+        return new ConfigException(
+                SslEngineChoice.BORINGSSL + " cannot be used with " + what + ": " + why + ", or choose the engine jdk");
+    }
+}

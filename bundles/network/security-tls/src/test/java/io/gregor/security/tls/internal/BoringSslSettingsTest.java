@@ -1,0 +1,76 @@
+package io.gregor.security.tls.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The {@code ssl.*} keys mean for BoringSSL what they mean for the JDK's engine, or they are refused. */
+class BoringSslSettingsTest {
+    private static final String SUITES = "ssl.cipher.suites";
+    private static final String OF_12 = "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
+
+    @TempDir
+    private Path folder;
+
+    private Stores read(Map<String, Object> own) throws IOException {
+        Map<String, Object> settings = new HashMap<>(own);
+        settings.put("gregor.ssl.engine", "boringssl");
+        settings.put(
+                "ssl.keystore.location",
+                Pem.file(folder.resolve("store.pem"), "first").toString());
+        return new StoreReader(Pem.listener(settings)).read(0);
+    }
+
+    static Stream<Arguments> refused() {
+        return Stream.of(
+                Arguments.of(SUITES, List.of("TLS_AES_256_GCM_SHA384", OF_12), "allow all three or none"),
+                Arguments.of(SUITES, List.of("TLS_DHE_RSA_WITH_AES_128_GCM_SHA256", OF_12), "it lacks TLS_DHE_RSA"),
+                Arguments.of("ssl.enabled.protocols", List.of("TLSv1.2", "TLSv1.1"), "it lacks TLSv1.1"),
+                Arguments.of("ssl.provider", "SunJSSE", "ssl.provider=SunJSSE"),
+                Arguments.of("ssl.secure.random.implementation", "SHA1PRNG", "its own cryptography"),
+                Arguments.of("ssl.engine.factory.class", LoadedEngines.class, "that class makes the engines"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refused")
+    void whatItCannotHonourIsRefused(String key, Object value, String reason) {
+        assertThatThrownBy(() -> read(Map.of(key, value)))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll(
+                        "gregor.ssl.engine=boringssl cannot be used with " + key, reason, "listener=SSL");
+    }
+
+    @Test
+    void aListWithoutSuitesOfTls13TurnsThatOff() throws IOException {
+        Stores stores = read(Map.of(SUITES, List.of(OF_12), "ssl.client.auth", "requested"));
+        SSLEngine engine = stores.engines().createServerSslEngine("", 0);
+
+        assertThat(stores.summary()).endsWith("engine=boringssl");
+        assertThat(engine.getEnabledProtocols()).contains("TLSv1.2").doesNotContain("TLSv1.3");
+        assertThat(engine.getEnabledCipherSuites()).containsExactly(OF_12);
+        assertThat(engine.getWantClientAuth()).isTrue();
+    }
+
+    @Test
+    void sslProtocolLimitsOnlyAClient() throws IOException {
+        Stores stores = read(Map.of("ssl.protocol", "TLSv1.2", "ssl.enabled.protocols", List.of()));
+
+        assertThat(stores.engines().createServerSslEngine("", 0).getEnabledProtocols())
+                .contains("TLSv1.3");
+        assertThat(stores.engines().createClientSslEngine("", 0, "").getEnabledProtocols())
+                .doesNotContain("TLSv1.3");
+    }
+}

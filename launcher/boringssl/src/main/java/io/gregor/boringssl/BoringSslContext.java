@@ -1,0 +1,78 @@
+package io.gregor.boringssl;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.util.ReferenceCountUtil;
+import java.lang.ref.Cleaner;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Makes the engines of one side with one set of keys. Needs {@link BoringSsl} to load. Shared: any thread. */
+public final class BoringSslContext implements AutoCloseable {
+    /** Frees what a caller forgets to close. */
+    static final Cleaner CLEANER = Cleaner.create();
+
+    /** For Netty's copies of records that are on the heap. Chunks of 512 KiB, and no caches, which would stay with each thread. */
+    private static final ByteBufAllocator COPIES =
+            new PooledByteBufAllocator(true, 0, Runtime.getRuntime().availableProcessors(), 8192, 6, 0, 0, false);
+
+    /** The sessions of TLS 1.2 that can be resumed. Each takes native memory. */
+    private static final int SESSIONS = 1_000;
+
+    private final SslContext context;
+    private final Cleaner.Cleanable release;
+
+    private BoringSslContext(SslContextBuilder builder, TrustManagerFactory trust, SSLParameters terms)
+            throws SSLException {
+        SslContext made = builder.sslProvider(SslProvider.OPENSSL_REFCNT)
+                .trustManager(trust)
+                .protocols(terms.getProtocols())
+                .ciphers(List.of(terms.getCipherSuites()))
+                .sessionCacheSize(SESSIONS)
+                .build();
+        context = made;
+        release = CLEANER.register(this, () -> ReferenceCountUtil.release(made));
+    }
+
+    /**
+     * Returns the context of a server.
+     *
+     * @param terms the protocols, the cipher suites, and whether clients need a certificate
+     * @throws SSLException if BoringSSL does not take them, or the keys
+     */
+    public static BoringSslContext ofServer(KeyManagerFactory keys, TrustManagerFactory trust, SSLParameters terms)
+            throws SSLException {
+        ClientAuth unlessNeeded = terms.getWantClientAuth() ? ClientAuth.OPTIONAL : ClientAuth.NONE;
+        return new BoringSslContext(
+                SslContextBuilder.forServer(keys)
+                        .clientAuth(terms.getNeedClientAuth() ? ClientAuth.REQUIRE : unlessNeeded),
+                trust,
+                terms);
+    }
+
+    /** Like {@link #ofServer}, for a client. Its engines verify host names unless they are told not to. */
+    public static BoringSslContext ofClient(KeyManagerFactory keys, TrustManagerFactory trust, SSLParameters terms)
+            throws SSLException {
+        return new BoringSslContext(
+                SslContextBuilder.forClient().keyManager(keys).endpointIdentificationAlgorithm("HTTPS"), trust, terms);
+    }
+
+    /** Returns an engine for one connection. Its {@code closeInbound} frees its native memory. */
+    public SSLEngine newEngine(String peerHost, int peerPort) {
+        return new BoringSslEngine(context.newEngine(COPIES, peerHost, peerPort));
+    }
+
+    /** Frees the context once its last engine is closed. Idempotent. */
+    @Override
+    public void close() {
+        release.clean();
+    }
+}
