@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,13 +145,15 @@ class StalledConsumersIT {
                                 .setPartitions(List.of(
                                         new FetchRequestData.FetchPartition().setPartitionMaxBytes(FETCH_BYTES))))),
                 (short) 12);
+        byte[] frame =
+                RawClient.frame(ByteBuffer.wrap(RawClient.bytes(fetch, 0))).array();
         if (readsFirst) {
-            tls.getOutputStream().write(RawClient.bytes(fetch, 0));
+            tls.getOutputStream().write(frame);
             DataInputStream in = new DataInputStream(tls.getInputStream());
             in.skipNBytes(in.readInt());
             socket.setReceiveBufferSize(64 << 10);
         }
-        tls.getOutputStream().write(RawClient.bytes(fetch, 1));
+        tls.getOutputStream().write(frame);
     }
 
     /** What the kernel holds in the send buffers of the listener's connections. */
