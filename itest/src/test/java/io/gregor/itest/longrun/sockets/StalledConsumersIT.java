@@ -136,6 +136,7 @@ class StalledConsumersIT {
         socket.setReceiveBufferSize(readsFirst ? 1 << 20 : 64 << 10);
         socket.connect(new InetSocketAddress("127.0.0.1", port));
         SSLSocket tls = (SSLSocket) CONTEXT.getSocketFactory().createSocket(socket, "127.0.0.1", port, true);
+        sockets.add(tls); // the JDK closes one that is collected
         tls.setEnabledCipherSuites(new String[] {"TLS_CHACHA20_POLY1305_SHA256"});
         FetchRequest fetch = new FetchRequest(
                 new FetchRequestData()
