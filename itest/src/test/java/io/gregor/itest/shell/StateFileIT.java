@@ -276,4 +276,16 @@ class StateFileIT {
         assertThat(ended(0, onNode("state:export", ""))).isEqualTo(export);
         assertClientsMeetTheRules();
     }
+
+    @Test
+    @Order(5)
+    void aFileDoesNotQuietlyWeakenAListenerOrADeadLetterTopic() throws IOException {
+        String replaced =
+                "listeners: {SSL: {address: removed}, OPEN: {address: '127.0.0.1:{%d+node}', protocol: PLAINTEXT}}";
+        assertThat(ended(3, onNode("state:apply", replaced.formatted(GregorProcess.freePort() - 1))))
+                .contains("listener=SSL no longer demands SSL");
+
+        ended(0, onNode("state:apply", "topics: {orders: {contract: {rule: value.id > 0, mode: dead-letter}}}"));
+        ended(0, onNode("state:diff", "topics: {orders.dead-letters: {}}", "--prune"));
+    }
 }

@@ -4,7 +4,6 @@ import io.gregor.internal.node.Assignment;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.node.internal.config.ProviderResolver;
 import io.gregor.node.internal.config.Settings;
-import io.gregor.shared.keys.GregorConfigs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +17,6 @@ final class FileDifferences {
     private static final Pattern OF_DIRECTORY = Pattern.compile("(cordoned\\.|metadata\\.)?log\\.dirs?");
     private static final Pattern OF_STORE = Pattern.compile("(listener\\..*)?ssl\\.(key|trust)store\\.location");
     private static final String YAMMER_REPORTERS = "kafka.metrics.reporters";
-    private static final String SAMPLE_BUFFER_BYTES = "102400";
     private static final String MIGRATION = "zookeeper.metadata.migration.enable";
 
     private final Settings typed;
@@ -41,12 +39,6 @@ final class FileDifferences {
                 paths(key, value.strip(), kafkaDirectory, home);
             }
         });
-        GregorConfigs.SOCKET_BUFFER_CONFIGS.stream()
-                .filter(key -> typed.values().getOrDefault(key, "").strip().equals(SAMPLE_BUFFER_BYTES))
-                .forEach(key -> findings.warns(typed.describe(
-                        key,
-                        "is the value of Kafka's sample file, and costs CPU on bulk loads; remove the line to let the kernel"
-                                + " size the buffer")));
         if (Stream.of(typed.values().getOrDefault(YAMMER_REPORTERS, "").split(","))
                 .anyMatch(name -> !name.isBlank() && !PluginNeeds.isAvailable(name.strip()))) {
             findings.differs(

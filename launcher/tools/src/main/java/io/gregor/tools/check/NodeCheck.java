@@ -6,6 +6,7 @@ import io.gregor.node.internal.config.ClusterMistakes;
 import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.directory.LogDirectories;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -80,6 +81,7 @@ public final class NodeCheck {
     }
 
     private void node(Settings settings, NamedPlugins plugins) {
+        socketBuffers(settings);
         StartRules rules = new StartRules(settings, home, findings);
         plugins.check(settings.literals(), settings).forEach(rules::setAside);
         if (!launch.jaasFile().map(plugins::checkJaas).orElse(true)) {
@@ -101,6 +103,14 @@ public final class NodeCheck {
                 new ClusterMistakes(rules.settings(), config).doubts().forEach(findings::warns);
             }
         });
+    }
+
+    private void socketBuffers(Settings settings) {
+        String advice = "is the value of Kafka's sample file, and costs CPU on bulk loads;"
+                + " remove the line to let the kernel size the buffer";
+        GregorConfigs.SOCKET_BUFFER_CONFIGS.stream()
+                .filter(key -> settings.values().getOrDefault(key, "").strip().equals("102400"))
+                .forEach(key -> findings.warns(settings.describe(key, advice)));
     }
 
     private void listeners(

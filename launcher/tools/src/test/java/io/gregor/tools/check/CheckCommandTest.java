@@ -48,6 +48,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void pointsOutTheSocketBuffersOfKafkasSampleFile() throws IOException {
+        node.add("socket.send.buffer.bytes=102400", "socket.receive.buffer.bytes=1048576");
+
+        assertThat(node.check().under("Warnings"))
+                .filteredOn(one -> one.contains("sample file"))
+                .singleElement()
+                .asString()
+                .contains("socket.send.buffer.bytes=102400");
+    }
+
+    @Test
     void reportsNoConsequenceOfARefusedLayout() throws IOException {
         node.add("node.id=one", "num.partitions=0");
 

@@ -15,6 +15,7 @@ import io.gregor.shell.internal.output.Address;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.network.ListenerName;
 
@@ -106,8 +108,12 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
                 .flatMap(one -> one.get(ADDRESS).stream())
                 .map(address -> ListenerEntry.port(address.text()))
                 .toList();
+        Set<String> closing = wanted.keySet().stream()
+                .filter(name -> isClosed(wanted.get(name)))
+                .collect(Collectors.toCollection(HashSet::new));
         for (String name : names()) {
             if (plan.prunes() && !wanted.containsKey(name)) {
+                closing.add(name);
                 boolean isInTheWay = stored(name)
                         .entry()
                         .filter(entry -> ports.contains(ListenerEntry.port(entry.address())))
@@ -118,7 +124,11 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         // Those that exist come first, because one that moves may free the port of a new one.
         wanted.entrySet().stream()
                 .sorted(Comparator.comparing(one -> stored(one.getKey()).entry().isEmpty()))
-                .forEach(one -> compare(stored(one.getKey()), one.getValue(), plan));
+                .forEach(one -> compare(stored(one.getKey()), one.getValue(), closing, plan));
+    }
+
+    private static boolean isClosed(FileValue wanted) {
+        return wanted.get(ADDRESS).map(StateValue::text).equals(Optional.of(REMOVED));
     }
 
     /** A listener that the brokers also have by themselves goes back to them, and is not closed. */
@@ -147,9 +157,9 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
                 : command;
     }
 
-    private void compare(ClusterListener listener, FileValue wanted, Plan plan) {
+    private void compare(ClusterListener listener, FileValue wanted, Set<String> closing, Plan plan) {
         Optional<String> address = wanted.get(ADDRESS).map(StateValue::text);
-        if (address.equals(Optional.of(REMOVED))) {
+        if (isClosed(wanted)) {
             close(listener, wanted.only(List.of(ADDRESS)), plan);
             return;
         }
@@ -165,10 +175,11 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         boolean needsPort = plan.steps().stream().anyMatch(ListenersSection::freesPort);
         Predicate<String> isPlain = Predicate.not(Values::isThreadCount);
         // Its stores are read on a free port, before another listener is closed for it.
-        Optional<StateStep> trial = Optional.of(adding(listener, wanted, "127.0.0.1:0", difference.pairs(isPlain)))
+        Optional<StateStep> trial = Optional.of(
+                        adding(listener, wanted, "127.0.0.1:0", difference.pairs(isPlain), closing))
                 .filter(command -> isNew && needsPort && !needsEarlier && !survey.isOwnListener(listener.name()));
         (isNew
-                        ? Optional.of(adding(listener, wanted, address.get(), difference.pairs(isPlain)))
+                        ? Optional.of(adding(listener, wanted, address.get(), difference.pairs(isPlain), closing))
                         : changing(listener, wanted, difference, plan))
                 .ifPresent(command -> plan.add(step(Stage.LISTENERS, command, wanted, plan)
                         .hiding(difference.secrets())
@@ -231,9 +242,12 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         }
     }
 
-    private StateStep adding(ClusterListener listener, FileValue wanted, String address, List<String> settings) {
+    private StateStep adding(
+            ClusterListener listener, FileValue wanted, String address, List<String> settings, Set<String> closing) {
+        Set<String> replaced = new HashSet<>(closing);
+        replaced.add(listener.name());
         String weakening = wanted.get(PROTOCOL)
-                .flatMap(protocol -> survey.weakening(listener.name(), ListenerEntry.port(address), protocol.text()))
+                .flatMap(protocol -> survey.weakening(replaced, ListenerEntry.port(address), protocol.text()))
                 .orElse("");
         boolean isOnTrial = !wanted.get(ADDRESS).map(StateValue::text).equals(Optional.of(address));
         return StateStep.of("listener:add", listener.name(), address)

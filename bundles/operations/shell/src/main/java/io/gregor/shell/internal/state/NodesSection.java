@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -105,7 +106,7 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
                 .flatMap(pair -> survey
                         .facts(node)
                         .flatMap(facts -> facts.weakening(
-                                ListenerLayoutKeys.listener(pair.group("key")),
+                                Set.of(ListenerLayoutKeys.listener(pair.group("key"))),
                                 ListenerEntry.port(pair.group("address")),
                                 pair.group("protocol")))
                         .stream())

@@ -8,8 +8,10 @@ import io.gregor.shared.listener.ListenerLayout;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,10 +57,10 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
                     waiting);
         }
 
-        /** Says so if a listener with this protocol would take the name or the port of one that demands more. */
-        Optional<String> weakening(String name, String port, String protocol) {
+        /** Says so if a listener with this protocol would replace one of these, or take the port of one, that demands more. */
+        Optional<String> weakening(Set<String> replaced, String port, String protocol) {
             return listeners.entrySet().stream()
-                    .filter(one -> one.getKey().equalsIgnoreCase(name)
+                    .filter(one -> replaced.contains(one.getKey().toUpperCase(Locale.ROOT))
                             || ListenerEntry.port(one.getValue().address()).equals(port))
                     .flatMap(one ->
                             Protocols.weakening(one.getKey(), one.getValue().protocol(), protocol).stream())
@@ -112,9 +114,9 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
     }
 
     /** As {@link Facts#weakening}, on any broker. */
-    Optional<String> weakening(String name, String port, String protocol) {
+    Optional<String> weakening(Set<String> replaced, String port, String protocol) {
         return ofBrokers()
-                .flatMap(facts -> facts.weakening(name, port, protocol).stream())
+                .flatMap(facts -> facts.weakening(replaced, port, protocol).stream())
                 .findFirst();
     }
 

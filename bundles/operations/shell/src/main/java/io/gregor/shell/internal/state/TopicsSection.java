@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.image.MetadataImage;
@@ -32,6 +33,14 @@ final class TopicsSection implements Section {
     private static final String SETTINGS = "settings";
     private static final List<String> OWN = List.of(PARTITIONS, REPLICAS, SETTINGS);
     private static final int NAMED_TOPICS = 5;
+
+    /** What a contract sets on its dead-letter topic, so that it takes every letter and keeps it as safe as a record. */
+    private static final Set<String> GIVEN_BY_CONTRACT = Set.of(
+            TopicUse.DEAD_LETTERS_OF,
+            TopicConfig.CLEANUP_POLICY_CONFIG,
+            TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
+            TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
+            TopicConfig.RETENTION_MS_CONFIG);
 
     private final MetadataImage image;
     private final NodeKeys keys;
@@ -188,7 +197,9 @@ final class TopicsSection implements Section {
             }
         });
         Values.Difference difference = present.compare(wanted.children(), plan);
-        difference.unset().remove(TopicUse.DEAD_LETTERS_OF); // it belongs to the contract of another topic
+        if (present.stored().containsKey(TopicUse.DEAD_LETTERS_OF)) {
+            difference.unset().removeAll(GIVEN_BY_CONTRACT);
+        }
         if (difference.unset().removeIf(key -> !present.isVisible().test(key, ""))) {
             plan.note(
                     "topic=" + topic

@@ -208,10 +208,11 @@ class SectionsTest {
                 Map.of("USERS", new ListenerEntry("SASL_SSL", ":9094", "")),
                 List.of());
 
-        assertThat(facts.weakening("users", "9095", "SSL")).contains("listener=USERS no longer demands SASL_SSL");
-        assertThat(facts.weakening("OPEN", "9094", "plaintext")).isPresent();
-        assertThat(facts.weakening("OPEN", "9095", "PLAINTEXT")).isEmpty();
-        assertThat(facts.weakening("USERS", "9095", "SASL_SSL")).isEmpty();
+        assertThat(facts.weakening(Set.of("OPEN", "USERS"), "9095", "SSL"))
+                .contains("listener=USERS no longer demands SASL_SSL");
+        assertThat(facts.weakening(Set.of("OPEN"), "9094", "plaintext")).isPresent();
+        assertThat(facts.weakening(Set.of("OPEN"), "9095", "PLAINTEXT")).isEmpty();
+        assertThat(facts.weakening(Set.of("USERS"), "9095", "SASL_SSL")).isEmpty();
         assertThat(Protocols.weakening("A:SSL, B:PLAINTEXT", "a:plaintext,B:SSL"))
                 .contains("listener=A no longer demands SSL");
     }
