@@ -142,6 +142,8 @@
         <include>io.gregor:boringssl</include>
         <include>io.netty:*</include>
       </includes>
+      <!-- The version comes last. An update, also by an older release, would take a classifier behind it for another version. -->
+      <outputFileNameMapping>${artifact.artifactId}${dashClassifier?}-${artifact.baseVersion}.jar</outputFileNameMapping>
     </dependencySet>
     <!-- The process that compiles source files. It is below lib/, because an update of any release copies that folder. -->
     <dependencySet>

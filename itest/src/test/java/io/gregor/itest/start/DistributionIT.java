@@ -56,7 +56,6 @@ class DistributionIT {
                             files.map(file -> DISTRIBUTION.relativize(file).toString())
                                     .filter(path -> path.endsWith(".jar"))
                                     .map(path -> path.replaceFirst("-\\d[^/]*$", ""))
-                                    .distinct()
                                     .toList());
         }
     }
@@ -112,7 +111,7 @@ class DistributionIT {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".jar"))
-                        .map(name -> name.replaceFirst("-(linux|osx)-\\w+\\.jar", ".jar")) // one for each platform
+                        .map(name -> name.replaceFirst("-(linux|osx)-\\w+-", "-")) // one for each platform
                         .forEach(jars::add);
             }
         }

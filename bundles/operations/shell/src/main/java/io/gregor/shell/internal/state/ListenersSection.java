@@ -108,8 +108,9 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
                 .flatMap(one -> one.get(ADDRESS).stream())
                 .map(address -> ListenerEntry.port(address.text()))
                 .toList();
-        Set<String> closing = wanted.keySet().stream()
-                .filter(name -> isClosed(wanted.get(name)))
+        Set<String> closing = wanted.entrySet().stream()
+                .filter(one -> isClosed(one.getValue()))
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(HashSet::new));
         for (String name : names()) {
             if (plan.prunes() && !wanted.containsKey(name)) {
