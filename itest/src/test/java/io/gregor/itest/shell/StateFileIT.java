@@ -204,7 +204,7 @@ class StateFileIT {
         String weaker = export.replace(
                         "        except: ['User:billing']\n", "        except: ['User:billing', 'User:bob']\n")
                 .replace("retention.ms: 604800000", "retention.ms: 1000000")
-                .replace("  kept:\n    check: no-delete\n    mode: refuse\n    topic: [pay*]\n", "")
+                .replace("\n  kept:\n    check: no-delete\n    mode: refuse\n    topic: [pay*]\n", " {}\n")
                 .replace("      rule: [value.amount > 0]\n", "")
                 .replace(
                         "acls:\n",
