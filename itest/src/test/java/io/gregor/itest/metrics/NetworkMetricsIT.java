@@ -99,6 +99,14 @@ class NetworkMetricsIT {
     }
 
     @Test
+    void theBudgetOfSocketBuffersIsShownApartFromKafkasMetrics() throws Exception {
+        String bean = "kafka.server:type=gregor-socket-buffers";
+
+        assertThat(jmx.number(bean, "budget-used-bytes")).isNotNegative();
+        assertThat(jmx.number(bean, "fixed-total")).isZero();
+    }
+
+    @Test
     void levelsOfLoggersAreShown() throws Exception {
         assertThat(jmx.attributes("kafka:type=kafka.Log4jController")).containsExactly("Loggers:java.util.List");
     }

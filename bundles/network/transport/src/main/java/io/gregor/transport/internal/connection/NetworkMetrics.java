@@ -23,8 +23,8 @@ public final class NetworkMetrics {
     private static final String EXPIRED_OF_ALL = "ExpiredConnectionsKilledCount";
     private static final String MEMORY_AVAILABLE = "MemoryPoolAvailable";
     private static final String MEMORY_USED = "MemoryPoolUsed";
-    private static final String BUFFERS_USED = "SocketBufferBudgetUsed";
-    private static final String BUFFERS_FIXED = "SocketBuffersFixedCount";
+    private static final String BUFFERS_USED = "budget-used-bytes";
+    private static final String BUFFERS_FIXED = "fixed-total";
     private static final long NS_PER_MS = 1_000_000L;
 
     private final KafkaMetricsGroup ofServer;
@@ -65,8 +65,13 @@ public final class NetworkMetrics {
     }
 
     void show(SocketBufferBudget buffers) {
-        ofServer.newGauge(BUFFERS_USED, buffers::usedBytes);
-        ofServer.newGauge(BUFFERS_FIXED, buffers::fallbacks);
+        metrics.addMetric(ofBuffers(BUFFERS_USED), (Measurable) (config, nowMs) -> (double) buffers.usedBytes());
+        metrics.addMetric(ofBuffers(BUFFERS_FIXED), (Measurable) (config, nowMs) -> (double) buffers.fallbacks());
+    }
+
+    /** In a group of its own, so that Kafka's groups have only Kafka's names. */
+    private MetricName ofBuffers(String name) {
+        return metrics.metricName(name, "gregor-socket-buffers", tags);
     }
 
     /** Creates the counters of a new processor. */
@@ -97,8 +102,8 @@ public final class NetworkMetrics {
         ofServer.removeMetric(EXPIRED_OF_ALL);
         ofServer.removeMetric(MEMORY_AVAILABLE);
         ofServer.removeMetric(MEMORY_USED);
-        ofServer.removeMetric(BUFFERS_USED);
-        ofServer.removeMetric(BUFFERS_FIXED);
+        metrics.removeMetric(ofBuffers(BUFFERS_USED));
+        metrics.removeMetric(ofBuffers(BUFFERS_FIXED));
         ofChannel.removeMetric(RESPONSE_QUEUE_SIZE);
         metrics.removeMetric(depletedPercent);
         metrics.removeMetric(depletedTime);
