@@ -11,7 +11,11 @@ import javax.net.ssl.SSLException;
 
 /** Netty's engine, made to fail and to end as Kafka's transport layer expects of the JDK's. Owned by the thread of its connection. */
 final class BoringSslEngine extends DelegatingSslEngine {
+    /** The JDK's answer to bytes that are no TLS. By it, clients can tell their users that the port expects TLS. */
+    private static final byte[] ALERT = {0x15, 3, 3, 0, 2, 2, 80};
+
     private final Cleaner.Cleanable release;
+    private boolean owesAlert;
 
     private boolean hasFinishedHandshake;
 
@@ -22,6 +26,11 @@ final class BoringSslEngine extends DelegatingSslEngine {
 
     @Override
     public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
+        if (owesAlert && target.remaining() >= ALERT.length) {
+            owesAlert = false;
+            target.put(ALERT);
+            return new SSLEngineResult(SSLEngineResult.Status.CLOSED, HandshakeStatus.NOT_HANDSHAKING, 0, ALERT.length);
+        }
         return noted(super.wrap(sources, offset, length, target));
     }
 
@@ -31,6 +40,7 @@ final class BoringSslEngine extends DelegatingSslEngine {
         try {
             result = super.unwrap(source, targets, offset, length);
         } catch (NotSslRecordException foreign) {
+            owesAlert = !hasFinishedHandshake;
             // By the first three words, Kafka's layer counts it as a failed authentication.
             throw new SSLException("Unrecognized SSL message, plaintext connection?", foreign);
         }
