@@ -42,7 +42,10 @@ public final class SoughtText {
         return new String(record, StandardCharsets.ISO_8859_1).contains(bytes);
     }
 
-    /** What is plainly no object with the field counts as well, so that decoding it tells the user what is wrong. */
+    /**
+     * Whether this JSON may hold the text. Also true if it is no object or lacks the field's name, so that the search decodes it
+     * and reports that to the user.
+     */
     public boolean mayBeInJson(byte[] json) {
         String all = new String(json, StandardCharsets.ISO_8859_1);
         return !all.startsWith("{")

@@ -186,7 +186,7 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, O
                 .with("--" + HOST, who.host().equals(AclEntry.WILDCARD_HOST) ? List.of() : List.of(who.host()));
     }
 
-    /** What takes rights from the user who applies the file comes last, or he could not finish it. */
+    /** Adds the steps for these ACLs. Those that take rights from the applying user come last, so that the others still run. */
     private void add(String name, List<AclBindingFilter> acls, FileValue origin, Plan plan) {
         Map<Boolean, List<AclBindingFilter>> byLockOut =
                 acls.stream().collect(Collectors.partitioningBy(acl -> mayLockOut(name.equals("acl:add"), acl)));

@@ -175,7 +175,7 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
                 || plan.steps().stream().anyMatch(ListenersSection::setsSecurity);
         boolean needsPort = plan.steps().stream().anyMatch(ListenersSection::freesPort);
         Predicate<String> isPlain = Predicate.not(Values::isThreadCount);
-        // Its stores are read on a free port, before another listener is closed for it.
+        // A dry run on any free port checks its key stores before another listener closes to give it its port.
         Optional<StateStep> trial = Optional.of(
                         adding(listener, wanted, "127.0.0.1:0", difference.pairs(isPlain), closing))
                 .filter(command -> isNew && needsPort && !needsEarlier && !survey.isOwnListener(listener.name()));

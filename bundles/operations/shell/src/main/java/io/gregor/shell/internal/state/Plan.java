@@ -93,7 +93,7 @@ final class Plan {
         return leaving;
     }
 
-    /** The symbolic names of the plugins whose rules stay on a topic, so that no step makes way for their removal. */
+    /** The symbolic names of the plugins whose rules stay on a topic. A refusal to remove one is therefore final. */
     Set<String> needed() {
         return needed;
     }

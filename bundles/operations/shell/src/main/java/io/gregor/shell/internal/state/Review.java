@@ -33,8 +33,8 @@ record Review(Plan plan, List<StepRunner.Checked> steps) {
     }
 
     /**
-     * Lets the rules that lift nothing pass one that does. They may take over what it stops hiding, as when a field moves between
-     * two masks.
+     * Moves the rules that lift no protection before the first that does. If a field moves from one mask to another, the new mask
+     * then hides it before the old one stops.
      */
     private static List<StepRunner.Checked> protectingFirst(List<StepRunner.Checked> checked) {
         List<StepRunner.Checked> ordered = new ArrayList<>();
