@@ -78,7 +78,8 @@ public record Node(Target target, Shape shape, int id, Options options) {
                 shape.hasTls() ? PROTOCOLS + new Certificate(options).nodeSettings() : "",
                 shape.hasTls() && target == Target.GREGOR ? "listener.name.boring.gregor.ssl.engine=boringssl" : "",
                 shape.hasLogins() ? new Logins(options).nodeSettings() : "",
-                "log.segment.delete.delay.ms=0",
+                // The log manager looks for deleted logs at this interval. At 0, it would wake 1,000 times a second.
+                "log.segment.delete.delay.ms=500",
                 target == Target.KAFKA ? options.kafkaSettings() : "");
     }
 
