@@ -17,6 +17,8 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
@@ -42,6 +44,13 @@ public final class PlainCode extends URLClassLoader implements PluginCode {
     private static final ClassLoader ENGINE = Utils.class.getClassLoader();
     private static final List<String> OF_ENGINE = List.of("org.apache.kafka.", "kafka.", "com.yammer.metrics.");
     private static final String JACKSON = "com.fasterxml.jackson.";
+
+    /**
+     * The classes and files of the node's Netty. Felix lets code outside a bundle see the class path through the engine. A plugin's
+     * Netty would load the node's BoringSSL a second time from there, which breaks the listeners that use it.
+     */
+    private static final Predicate<String> OF_NETTY =
+            Pattern.compile("io[./]netty[./]|libnetty_").asPredicate();
 
     static {
         registerAsParallelCapable();
@@ -131,7 +140,7 @@ public final class PlainCode extends URLClassLoader implements PluginCode {
 
     private static @Nullable Class<?> fromEngine(String name) {
         try {
-            return ENGINE.loadClass(name);
+            return OF_NETTY.test(name) ? null : ENGINE.loadClass(name);
         } catch (ClassNotFoundException notThere) {
             return null;
         }
@@ -160,13 +169,15 @@ public final class PlainCode extends URLClassLoader implements PluginCode {
     @Override
     public @Nullable URL getResource(String name) {
         URL own = super.getResource(name);
-        return own == null ? ENGINE.getResource(name) : own;
+        return own == null && !OF_NETTY.test(name) ? ENGINE.getResource(name) : own;
     }
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> all = new ArrayList<>(Collections.list(super.getResources(name)));
-        all.addAll(Collections.list(ENGINE.getResources(name)));
+        if (!OF_NETTY.test(name)) {
+            all.addAll(Collections.list(ENGINE.getResources(name)));
+        }
         return Collections.enumeration(all);
     }
 

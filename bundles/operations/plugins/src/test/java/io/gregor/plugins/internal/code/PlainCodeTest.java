@@ -9,6 +9,8 @@ import com.google.re2j.Pattern;
 import com.yammer.metrics.core.MetricName;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.testing.Fake;
+import io.netty.internal.tcnative.Library;
+import io.netty.internal.tcnative.SSL;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,6 +51,18 @@ class PlainCodeTest {
         assertThat(withCopiesOf(JsonFactory.class).loadClass(core)).isSameAs(JsonFactory.class);
         assertThat(withCopiesOf(JsonFactory.class, ObjectMapper.class).loadClass(core))
                 .isNotSameAs(JsonFactory.class);
+    }
+
+    @Test
+    void aPluginSeesItsOwnNettyAndNeverThatOfTheNode() throws Exception {
+        String library = "META-INF/native/libnetty_tcnative_linux_x86_64.so";
+        PlainCode code = withCopiesOf(Library.class);
+
+        assertThat(code.loadClass(Library.class.getName()).getClassLoader()).isSameAs(code);
+        assertThatThrownBy(() -> code.loadClass(SSL.class.getName())).isInstanceOf(ClassNotFoundException.class);
+        assertThat(Uuid.class.getClassLoader().getResource(library)).isNotNull();
+        assertThat(code.getResource(library)).isNull();
+        assertThat(code.resources(library)).isEmpty();
     }
 
     @Test
