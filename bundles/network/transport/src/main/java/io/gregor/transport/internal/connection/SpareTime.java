@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.connection;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,8 +25,13 @@ final class SpareTime {
     private String lastConnection = "";
     private boolean isShared;
 
+    /** Looked up once, because the JDK searches all its beans for it, and at the first use, which keeps it out of a start. */
+    private static final class Threads {
+        static final ThreadMXBean BEAN = ManagementFactory.getThreadMXBean();
+    }
+
     SpareTime(long nowNs) {
-        this(nowNs, () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+        this(nowNs, () -> Threads.BEAN.getCurrentThreadCpuTime());
     }
 
     SpareTime(long nowNs, LongSupplier threadCpuNs) {
