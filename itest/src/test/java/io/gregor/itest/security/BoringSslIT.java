@@ -85,7 +85,7 @@ class BoringSslIT {
         assertThatThrownBy(() -> handshake(node, "TLS_AES_128_GCM_SHA256")).isInstanceOf(SSLException.class);
 
         run(node, 0, "config:unset listener.name.ssl.ssl.cipher.suites");
-        run(node, 0, "listener:set SSL ssl.client.auth=required");
+        assertThat(run(node, 0, "listener:set SSL ssl.client.auth=required")).contains("RSA-PSS is rejected");
         try (Admin known = Admin.create(node.clients(TestCertificates.client("jane")));
                 Admin unknown = Admin.create(node.clients(SecurityProtocol.SSL));
                 Admin foreign = Admin.create(node.clients(TestCertificates.clientOfOtherAuthority("jane")))) {

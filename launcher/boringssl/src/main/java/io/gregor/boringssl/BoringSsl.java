@@ -21,7 +21,7 @@ public final class BoringSsl {
     /** Netty lists the file names that it has tried. The first suppressed fault says why the right one has failed. */
     private static String reason(Throwable fault) {
         Throwable first = fault.getSuppressed().length > 0 ? fault.getSuppressed()[0] : fault;
-        return String.valueOf(first).replaceAll("\\s+", " ");
+        return (first + (first.getCause() == null ? "" : ", caused by " + first.getCause())).replaceAll("\\s+", " ");
     }
 
     /** Returns why the library does not load in this process; empty if it does. */

@@ -1,10 +1,16 @@
 package io.gregor.shared.tls;
 
 import io.gregor.boringssl.BoringSsl;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
+import java.security.interfaces.ECKey;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -23,7 +29,8 @@ final class BoringSslTerms {
     /** Java lists this signal among the suites. */
     private static final String NO_SUITE = "TLS_EMPTY_RENEGOTIATION_INFO_SCSV";
 
-    private static final Set<String> KEY_ALGORITHMS = Set.of("RSA", "EC");
+    /** BoringSSL signs with P-521 too, but does not verify such a signature, so other nodes could not connect. */
+    private static final List<String> CURVES = List.of("secp256r1", "secp384r1");
 
     private final Map<String, ?> settings;
 
@@ -81,13 +88,43 @@ final class BoringSslTerms {
         return kept;
     }
 
-    /** Refuses a key that BoringSSL cannot sign with, such as one that stays in a hardware module. */
-    void check(String alias, PrivateKey key) {
-        if (!KEY_ALGORITHMS.contains(key.getAlgorithm()) || key.getEncoded() == null) {
+    /** Refuses a key that BoringSSL cannot use, such as one that stays in a hardware module. */
+    void check(String alias, PrivateKey key) throws GeneralSecurityException {
+        if (!isOfKnownKind(key) || key.getEncoded() == null) {
             throw refusal(
                     "the private key with alias=" + alias + " algorithm=" + key.getAlgorithm(),
-                    "it needs an RSA or EC key that the key store hands out; use such a key");
+                    "it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; use such a key");
         }
+    }
+
+    private static boolean isOfKnownKind(PrivateKey key) throws GeneralSecurityException {
+        if (!(key instanceof ECKey elliptic)) {
+            return key.getAlgorithm().equals("RSA");
+        }
+        for (String name : CURVES) {
+            AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+            named.init(new ECGenParameterSpec(name));
+            if (named.getParameterSpec(ECParameterSpec.class)
+                    .getCurve()
+                    .equals(elliptic.getParams().getCurve())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Says which clients a server with these terms would treat differently from the JDK's engine. That cannot be refused or counted:
+     * a client whose kind of key the server does not list sends no certificate at all.
+     */
+    static Optional<String> clientLimit(SSLParameters terms) {
+        if (!terms.getNeedClientAuth() && !terms.getWantClientAuth()) {
+            return Optional.empty();
+        }
+        return Optional.of(SslEngineChoice.BORINGSSL
+                + " accepts only client certificates with an RSA, EC P-256 or EC P-384 key, so a client with P-521, Ed25519 or RSA-PSS "
+                + (terms.getNeedClientAuth() ? "is rejected" : "counts as having no certificate")
+                + "; if you have such clients, choose the engine jdk");
     }
 
     static ConfigException refusal(String what, String why) {

@@ -33,6 +33,7 @@ public final class ListenerSslEngineFactory extends PemSslEngineFactory {
 
     private volatile @Nullable BoringSslContext server;
     private volatile @Nullable BoringSslContext client;
+    private volatile Optional<String> clientLimit = Optional.empty();
 
     /** Whether this factory is used for a value of {@code ssl.engine.factory.class}, which may be another bundle's copy. */
     public static boolean replaces(@Nullable Object configured) {
@@ -81,6 +82,7 @@ public final class ListenerSslEngineFactory extends PemSslEngineFactory {
         trust.init(truststore());
         server = BoringSslContext.ofServer(keys, trust, serverTerms);
         client = BoringSslContext.ofClient(keys, trust, clientTerms);
+        clientLimit = BoringSslTerms.clientLimit(serverTerms);
     }
 
     private KeyManagerFactory keys(Map<String, ?> settings, BoringSslTerms terms) throws GeneralSecurityException {
@@ -110,6 +112,11 @@ public final class ListenerSslEngineFactory extends PemSslEngineFactory {
     /** Whether its engines are those of BoringSSL. */
     public boolean isBoringSsl() {
         return server != null;
+    }
+
+    /** Returns a warning if its servers accept fewer kinds of client certificates than the JDK's. */
+    public Optional<String> clientLimit() {
+        return clientLimit;
     }
 
     @Override

@@ -62,7 +62,12 @@ final class StoreReader {
             if (engines instanceof PemSslEngineFactory pem) {
                 pem.trustProblem().ifPresent(problem -> reportTrust(engines, problem));
             }
-            return new Stores(Map.copyOf(withoutNulls(settings)), engines, StoredCertificate.of(engines), stamp, nowMs);
+            Stores read = new Stores(
+                    Map.copyOf(withoutNulls(settings)), engines, StoredCertificate.of(engines), stamp, nowMs);
+            read.clientLimit()
+                    .ifPresent(limit ->
+                            LOGGER.warn("listener={}: {}", security.listener().value(), limit));
+            return read;
         } catch (KeyStoreException | RuntimeException e) {
             Utils.closeQuietly(engines, "stores that are not used");
             throw e instanceof ConfigException refused ? refused : errors.ofReading(e);

@@ -27,6 +27,10 @@ record Stores(
         return engines instanceof ListenerSslEngineFactory ofNode && ofNode.isBoringSsl();
     }
 
+    Optional<String> clientLimit() {
+        return engines instanceof ListenerSslEngineFactory ofNode ? ofNode.clientLimit() : Optional.empty();
+    }
+
     /** The certificate of a store that expires first. */
     Optional<StoredCertificate> firstToExpire(StoreKind kind) {
         return of(kind).stream().min(Comparator.comparingLong(StoredCertificate::notAfterMs));

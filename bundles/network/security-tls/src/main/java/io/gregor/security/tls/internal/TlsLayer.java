@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
@@ -98,6 +99,11 @@ final class TlsLayer implements ChannelLayer, PresentedCertificates {
                 && ofJdk.equals(settings.getOrDefault(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG, ofJdk))
                 && settings.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG) instanceof String algorithm
                 && !algorithm.isBlank();
+    }
+
+    @Override
+    public Optional<String> clientLimit() {
+        return stores.clientLimit();
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code ssl.*} keys mean for BoringSSL what they mean for the JDK's engine, or they are refused. */
 class BoringSslSettingsTest {
@@ -26,11 +27,15 @@ class BoringSslSettingsTest {
     private Path folder;
 
     private Stores read(Map<String, Object> own) throws IOException {
+        return read("first", own);
+    }
+
+    private Stores read(String keyStore, Map<String, Object> own) throws IOException {
         Map<String, Object> settings = new HashMap<>(own);
         settings.put("gregor.ssl.engine", "boringssl");
         settings.put(
                 "ssl.keystore.location",
-                Pem.file(folder.resolve("store.pem"), "first").toString());
+                Pem.file(folder.resolve("store.pem"), keyStore).toString());
         return new StoreReader(Pem.listener(settings)).read(0);
     }
 
@@ -51,6 +56,28 @@ class BoringSslSettingsTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(
                         "gregor.ssl.engine=boringssl cannot be used with " + key, reason, "listener=SSL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ec-p521", "ec-secp256k1"})
+    void aKeyThatItsOwnClientsWouldRejectIsRefused(String keyStore) {
+        assertThatThrownBy(() -> read(keyStore, Map.of()))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("it needs an RSA, EC P-256 or EC P-384 key");
+    }
+
+    @Test
+    void aKeyOnP384IsTaken() throws IOException {
+        assertThat(read("ec-p384", Map.of()).isBoringSsl()).isTrue();
+    }
+
+    @Test
+    void itSaysWhatHappensToClientsWithOtherKeys() throws IOException {
+        assertThat(read(Map.of()).clientLimit()).isEmpty();
+        assertThat(read(Map.of("ssl.client.auth", "requested")).clientLimit().orElseThrow())
+                .contains("counts as having no certificate");
+        assertThat(read(Map.of("ssl.client.auth", "required")).clientLimit().orElseThrow())
+                .contains("is rejected");
     }
 
     @Test

@@ -56,7 +56,14 @@ public record CertificateUse(NodeConfig config, String listener, @Nullable Prese
                 .findFirst()
                 .ifPresent(reason -> warnings.add("a certificate in the key store of listener=" + listener + " "
                         + reason + ", and clients reject it"));
+        if (!clientLimit().equals(before.clientLimit())) {
+            clientLimit().ifPresent(limit -> warnings.add("listener=" + listener + ": " + limit));
+        }
         return warnings;
+    }
+
+    private Optional<String> clientLimit() {
+        return presented == null ? Optional.empty() : presented.clientLimit();
     }
 
     private static Optional<String> invalidity(X509Certificate certificate, Instant now) {

@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,8 @@ class CertificateUseTest {
     private static final Instant VALID = NAMED.getNotBefore().toInstant();
     private static final String DIRECT = "127.0.0.1:1";
 
-    private record Presented(List<X509Certificate> certificates, boolean verifiesHostNames)
+    private record Presented(
+            List<X509Certificate> certificates, boolean verifiesHostNames, Optional<String> clientLimit)
             implements PresentedCertificates {}
 
     @ParameterizedTest
@@ -80,8 +82,18 @@ class CertificateUseTest {
         assertThat(next.judge(next, late)).isEmpty();
     }
 
+    @Test
+    void warnsOfALimitOnClientsOnlyWhenItIsNew() {
+        CertificateUse limited =
+                new CertificateUse(config(DIRECT), "OUT", new Presented(List.of(), true, Optional.of("only RSA")));
+
+        assertThat(limited.judge(withoutTls("OUT"), VALID)).containsExactly("listener=OUT: only RSA");
+        assertThat(limited.judge(limited, VALID)).isEmpty();
+    }
+
     private static CertificateUse use(String listener, String interBroker, boolean verifies) {
-        return new CertificateUse(config(interBroker), listener, new Presented(List.of(NAMED), verifies));
+        return new CertificateUse(
+                config(interBroker), listener, new Presented(List.of(NAMED), verifies, Optional.empty()));
     }
 
     private static CertificateUse withoutTls(String listener) {
