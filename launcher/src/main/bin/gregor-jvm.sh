@@ -79,7 +79,13 @@ node_options() {
   # The young generation of so small a heap would fill twenty times during the start.
   is_given '-Xm[sxn]|-XX:((Initial|Max)(RAM|HeapSize)|[A-Za-z1]*New(Size|Ratio))' || options+=(-XX:NewSize=48m)
   if [[ -z ${KAFKA_JVM_PERFORMANCE_OPTS:-} ]] && ! is_given '-XX:[+]Use(Serial|Parallel|Z|Shenandoah)GC'; then
-    options+=(-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent)
+    options+=(-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:+ExplicitGCInvokesConcurrent)
+    if is_given '-Xms|-XX:Initial(RAM|HeapSize)|-XX:InitiatingHeap'; then
+      options+=(-XX:InitiatingHeapOccupancyPercent=35)
+    else
+      # G1 keeps a heap that grows on demand up to 60 % full. At Kafka's 35 %, it would mark all of it after every collection.
+      options+=(-XX:InitiatingHeapOccupancyPercent=60 -XX:-G1UseAdaptiveIHOP)
+    fi
   fi
   # Before Java 25, a thread wakes every 50 ms to sample counters for jstat.
   ((java_version >= 25)) || is_given '-XX:PerfDataSampling' || options+=(-XX:PerfDataSamplingInterval=1000)

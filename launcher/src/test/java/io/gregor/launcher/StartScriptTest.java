@@ -181,6 +181,14 @@ class StartScriptTest extends StartScriptRig {
         assertThat(run("KAFKA_HEAP_OPTS=-Xmx64m gregor start")).noneMatch(line -> line.contains("NewSize"));
     }
 
+    @Test
+    void onlyAHeapThatGrowsOnDemandIsMarkedLaterThanKafkas() throws Exception {
+        assertThat(run("gregor start")).contains("-XX:InitiatingHeapOccupancyPercent=60", "-XX:-G1UseAdaptiveIHOP");
+        assertThat(run("KAFKA_HEAP_OPTS=-Xms1g gregor start"))
+                .contains("-XX:InitiatingHeapOccupancyPercent=35")
+                .doesNotContain("-XX:-G1UseAdaptiveIHOP");
+    }
+
     /** The JVM prints a compile command that it cannot parse, and goes on without it. */
     @Test
     void theJvmAcceptsTheCompilersOptions() throws Exception {
