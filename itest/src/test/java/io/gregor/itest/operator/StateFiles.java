@@ -93,7 +93,11 @@ final class StateFiles {
         List<Runnable> effects = new ArrayList<>();
         List<Runnable> edits = List.of(
                 () -> setOrRemove(file.withObjectProperty("settings"), "log.cleaner.backoff.ms"),
-                () -> setOrRemove(file.withObjectProperty("settings"), "socket.receive.buffer.bytes"),
+                () -> setOrRemove(
+                        file.withObjectProperty("settings"),
+                        "socket.receive.buffer.bytes",
+                        "socket.send.buffer.bytes",
+                        "gregor.socket.buffers.max.bytes"),
                 () -> editEngine(file, dice.pick(site.nodes())),
                 () -> editTopic(file),
                 () -> editList(file, "quotas", "client", Map.of("consumer_byte_rate", dice.pick(NUMBERS))),
@@ -127,11 +131,12 @@ final class StateFiles {
         return sections;
     }
 
-    private void setOrRemove(ObjectNode settings, String key) {
+    private void setOrRemove(ObjectNode settings, String... keys) {
         if (dice.oneIn(3)) {
-            settings.remove(key);
+            settings.remove(List.of(keys));
         } else {
-            settings.put(key, dice.pick(NUMBERS));
+            String value = dice.pick(NUMBERS);
+            List.of(keys).forEach(key -> settings.put(key, value));
         }
     }
 

@@ -25,6 +25,7 @@ final class Security {
 
     static Map<String, String> ofNode(Node node, Listener interBroker, Identity login) {
         Map<String, String> settings = new HashMap<>(ofInterBroker(interBroker, login));
+        settings.putAll(engine(Listener.SECURE));
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:ANONYMOUS;User:red;User:blue;User:CN=localhost");
         settings.put("gregor.cluster.secret", password("the-nodes-of-this-run"));
@@ -43,11 +44,16 @@ final class Security {
     }
 
     static Map<String, String> ofInterBroker(Listener listener, Identity login) {
-        return Map.of(
-                listener.key("ssl.client.auth"),
-                "required",
-                listener.key(PLAIN_JAAS),
-                plain(login.user(), login.user()));
+        Map<String, String> settings = new HashMap<>(engine(listener));
+        settings.put(listener.key("ssl.client.auth"), "required");
+        settings.put(listener.key(PLAIN_JAAS), plain(login.user(), login.user()));
+        return settings;
+    }
+
+    private static Map<String, String> engine(Listener listener) {
+        return Boolean.getBoolean("gregor.faults.boringssl")
+                ? Map.of(listener.key("gregor.ssl.engine"), "boringssl")
+                : Map.of();
     }
 
     static Map<String, String> ofJavaClient() {
