@@ -83,9 +83,9 @@
 
     <!-- what we run on -->
     <kafka.version>4.4.0</kafka.version>
-    <jose4j.version>0.9.6</jose4j.version>
-    <lz4.version>1.14.1</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <jose4j.version>0.9.7</jose4j.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <netty.version>4.2.21.Final</netty.version>
     <tcnative.version>2.0.85.Final</tcnative.version>
     <felix.framework.version>7.0.5</felix.framework.version>
@@ -106,7 +106,7 @@
     <jline.version>3.30.17</jline.version>
     <snakeyaml.version>2.10</snakeyaml.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
 
     <!-- what the two APIs are compared with: jars in .mvn/baseline, put there by .mvn/baseline/renew -->
     <api.baseline>0.3.1-e2186e9e</api.baseline>

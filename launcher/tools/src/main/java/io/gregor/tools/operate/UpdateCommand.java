@@ -34,7 +34,7 @@ record UpdateCommand(Invocation call) implements Command {
 
             examples:
               gregor update gregor-0.1.1.tar.gz --home /tmp/node1 --dry-run
-              gregor update /opt/gregor-0.3.0 --cluster --restart
+              gregor update /opt/gregor-0.4.0 --cluster --restart
             """;
 
     @Override
