@@ -11,10 +11,12 @@ import io.gregor.itest.load.Load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,7 @@ class BoringSslIT {
                 ofJdk.finish();
             }
             assertRefusedInEitherOrder(node);
+            assertAdminClientsSeeTheEngine(node);
             assertSuitesAndCertificatesAreEnforced(node);
             assertThat(node.process().loggedErrors()).isEmpty();
         }
@@ -76,6 +79,17 @@ class BoringSslIT {
         assertThat(run(node, 1, "config:set " + ONE_OF_13)).contains("allow all three or none");
         assertThat(run(node, 1, "listener:set SSL gregor.ssl.engine=openssl")).contains("jdk, boringssl");
         assertThat(run(node, 1, "config:set " + BORING)).contains("gregor.ssl.engine");
+    }
+
+    private static void assertAdminClientsSeeTheEngine(SecuredNode node) {
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        try (Admin admin = Admin.create(node.clients(SecurityProtocol.SSL))) {
+            assertThat(admin.describeConfigs(List.of(broker)).values().get(broker))
+                    .succeedsWithin(Waits.LIMIT)
+                    .extracting(config ->
+                            config.get("listener.name.ssl.gregor.ssl.engine").value())
+                    .isEqualTo("boringssl");
+        }
     }
 
     private static void assertSuitesAndCertificatesAreEnforced(SecuredNode node) throws Exception {

@@ -4,6 +4,7 @@ import io.gregor.shared.secrets.PluginKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Predicate;
@@ -104,9 +105,12 @@ final class ConfigEntries {
                 brokerSettings.isProvided(name));
     }
 
-    /** The type of a Gregor setting, which Kafka's {@code ConfigDef} does not contain. */
+    /** The type of a Gregor setting, with or without a listener's prefix. Kafka's {@code ConfigDef} does not contain it. */
     private Optional<ConfigDef.Type> ownType(String name) {
-        return Optional.ofNullable(brokerSettings.values().typeOf(name));
+        return DynamicBrokerConfig.brokerConfigSynonyms(name, true).stream()
+                .map(brokerSettings.values()::typeOf)
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** Some settings that are read-only in Kafka are dynamic in Gregor. */
