@@ -91,9 +91,12 @@ final class BoringSslTerms {
     /** Refuses a key that BoringSSL cannot use, such as one that stays in a hardware module. */
     void check(String alias, PrivateKey key) throws GeneralSecurityException {
         if (!isOfKnownKind(key) || key.getEncoded() == null) {
-            throw refusal(
-                    "the private key with alias=" + alias + " algorithm=" + key.getAlgorithm(),
-                    "it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; use such a key");
+            String curve = key instanceof ECKey elliptic ? " curve=" + elliptic.getParams() : "";
+            // Between nodes, the engine and the key cannot change in one step.
+            throw new ConfigException(SslEngineChoice.BORINGSSL + " cannot be used with the private key with alias="
+                    + alias + " algorithm=" + key.getAlgorithm() + curve
+                    + ": it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; keep such a key in the store"
+                    + " until the listener has the engine jdk on all nodes");
         }
     }
 
@@ -122,7 +125,7 @@ final class BoringSslTerms {
             return Optional.empty();
         }
         return Optional.of(SslEngineChoice.BORINGSSL
-                + " accepts only client certificates with an RSA, EC P-256 or EC P-384 key, so a client with P-521, Ed25519 or RSA-PSS "
+                + " accepts only client certificates with an RSA, EC P-256 or EC P-384 key, so a client with P-521 (over TLS 1.3), Ed25519 or RSA-PSS "
                 + (terms.getNeedClientAuth() ? "is rejected" : "counts as having no certificate")
                 + "; if you have such clients, choose the engine jdk");
     }

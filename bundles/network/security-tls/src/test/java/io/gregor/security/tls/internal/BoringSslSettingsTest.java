@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code ssl.*} keys mean for BoringSSL what they mean for the JDK's engine, or they are refused. */
 class BoringSslSettingsTest {
@@ -59,11 +59,11 @@ class BoringSslSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ec-p521", "ec-secp256k1"})
-    void aKeyThatItsOwnClientsWouldRejectIsRefused(String keyStore) {
+    @CsvSource({"ec-p521, secp521r1", "ec-secp256k1, secp256k1"})
+    void aKeyThatItsOwnClientsWouldRejectIsRefused(String keyStore, String curve) {
         assertThatThrownBy(() -> read(keyStore, Map.of()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("it needs an RSA, EC P-256 or EC P-384 key");
+                .hasMessageContainingAll("curve=" + curve, "it needs an RSA, EC P-256 or EC P-384 key");
     }
 
     @Test
