@@ -83,7 +83,7 @@ node_options() {
     if is_given '-Xms|-XX:Initial(RAM|HeapSize)|-XX:InitiatingHeap'; then
       options+=(-XX:InitiatingHeapOccupancyPercent=35)
     else
-      # G1 keeps a heap that grows on demand up to 60 % full. At Kafka's 35 %, it would mark all of it after every collection.
+      # G1 keeps a heap that grows on demand up to 60 % full. At Kafka's 35 %, it would keep starting marking cycles.
       options+=(-XX:InitiatingHeapOccupancyPercent=60 -XX:-G1UseAdaptiveIHOP)
     fi
   fi
