@@ -1,4 +1,4 @@
-/** What Kafka's channels and registrations keep while the bundle that drives them is replaced. */
+/** What Kafka's channels and registrations call, or keep while the bundle that drives them is replaced. */
 @NullMarked
 package io.gregor.engine.network;
 

@@ -1,6 +1,5 @@
 package io.gregor.metadata.internal;
 
-import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.function.Function;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.ChannelMetadataRegistry;
-import org.apache.kafka.common.network.InvalidReceiveException;
 import org.apache.kafka.common.network.KafkaChannel;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -34,45 +32,12 @@ final class OutgoingChannelBuilder implements ChannelBuilder {
         if (previous != null) {
             previous.release();
         }
-        return current.kafka().buildChannel(id, key, maxReceiveSize, new TlsAlertGuard(responses), registry);
+        return current.kafka().buildChannel(id, key, maxReceiveSize, responses, registry);
     }
 
     @Override
     public void close() {
         held.values().forEach(SharedChannelBuilder::release);
         held.clear();
-    }
-
-    /** A listener that has just changed to TLS responds to plain text with an alert, which reads as a size of 336 MiB. */
-    private record TlsAlertGuard(MemoryPool pool) implements MemoryPool {
-        private static final int ALERT = 0x15030300;
-
-        @Override
-        public ByteBuffer tryAllocate(int sizeBytes) {
-            if (sizeBytes == ALERT) {
-                throw new InvalidReceiveException("the listener expects TLS");
-            }
-            return pool.tryAllocate(sizeBytes);
-        }
-
-        @Override
-        public void release(ByteBuffer buffer) {
-            pool.release(buffer);
-        }
-
-        @Override
-        public long size() {
-            return pool.size();
-        }
-
-        @Override
-        public long availableMemory() {
-            return pool.availableMemory();
-        }
-
-        @Override
-        public boolean isOutOfMemory() {
-            return pool.isOutOfMemory();
-        }
     }
 }
