@@ -65,6 +65,7 @@ class BoringSslIT {
                 ofJdk.finish();
             }
             assertRefusedInEitherOrder(node);
+            assertThat(run(node, 0, "listener:set SASL_PLAINTEXT " + BORING)).contains("does not encrypt");
             assertAdminClientsSeeTheEngine(node);
             assertSuitesAndCertificatesAreEnforced(node);
             assertThat(node.process().loggedErrors()).isEmpty();

@@ -6,6 +6,7 @@ import io.gregor.shared.keys.GregorConfigs;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code gregor.ssl.engine}. The library loads only for a listener that asks for it. Immutable. */
@@ -20,15 +21,31 @@ public final class SslEngineChoice {
         return isBoringSsl(settings.get(GregorConfigs.SSL_ENGINE_CONFIG));
     }
 
+    private static boolean asksForBoringSsl(NodeConfig config, ListenerName listener) {
+        return isBoringSsl(config.values().originals().get(listener.configPrefix() + GregorConfigs.SSL_ENGINE_CONFIG));
+    }
+
     private static boolean isBoringSsl(@Nullable Object value) {
         return value != null && value.toString().strip().equals(GregorConfigs.SSL_ENGINE_BORINGSSL);
     }
 
     /** Returns a line with the cause and the way out if this listener asks for BoringSSL, and that does not load. */
     public static Optional<String> unmet(NodeConfig config, String listener) {
-        String prefix = ListenerName.normalised(listener).configPrefix();
-        return isBoringSsl(config.values().originals().get(prefix + GregorConfigs.SSL_ENGINE_CONFIG))
-                ? BoringSsl.problem().map(problem -> prefix + notLoaded(problem))
+        ListenerName name = ListenerName.normalised(listener);
+        return asksForBoringSsl(config, name)
+                ? BoringSsl.problem().map(problem -> name.configPrefix() + notLoaded(problem))
+                : Optional.empty();
+    }
+
+    /** Returns a warning if this listener asks for BoringSSL, but has a protocol without TLS. */
+    public static Optional<String> unused(NodeConfig config, String listener) {
+        ListenerName name = ListenerName.normalised(listener);
+        SecurityProtocol protocol =
+                config.values().effectiveListenerSecurityProtocolMap().get(name);
+        return (protocol == SecurityProtocol.PLAINTEXT || protocol == SecurityProtocol.SASL_PLAINTEXT)
+                        && asksForBoringSsl(config, name)
+                ? Optional.of("listener=" + listener + " does not encrypt, because it has protocol=" + protocol + "; "
+                        + BORINGSSL + " applies only to SSL and SASL_SSL")
                 : Optional.empty();
     }
 

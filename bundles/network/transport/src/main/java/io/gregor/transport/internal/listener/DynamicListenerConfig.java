@@ -157,6 +157,9 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         if (noEngine.isPresent() && SslEngineChoice.unmet(change.before(), name).isEmpty()) {
             throw new ConfigException(noEngine.get());
         }
+        SslEngineChoice.unused(change.after(), name)
+                .filter(any -> SslEngineChoice.unused(change.before(), name).isEmpty())
+                .ifPresent(prepared::warn);
         OwnSockets.misdirection(change.after(), name)
                 .filter(doubt -> !OwnSockets.misdirection(change.before(), name).equals(Optional.of(doubt)))
                 .ifPresent(
