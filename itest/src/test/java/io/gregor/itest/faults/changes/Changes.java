@@ -54,6 +54,11 @@ public final class Changes implements Part {
         this.wantedUpdates = wantedUpdates;
     }
 
+    /** Whether the TLS listeners, which only this part brings, use BoringSSL. */
+    public static boolean usesBoringSsl() {
+        return Boolean.getBoolean("gregor.faults.boringssl");
+    }
+
     @Override
     public List<Fault> changes(boolean isKafka) {
         List<Fault> ofBoth = List.of(

@@ -51,9 +51,7 @@ final class Security {
     }
 
     private static Map<String, String> engine(Listener listener) {
-        return Boolean.getBoolean("gregor.faults.boringssl")
-                ? Map.of(listener.key("gregor.ssl.engine"), "boringssl")
-                : Map.of();
+        return Changes.usesBoringSsl() ? Map.of(listener.key("gregor.ssl.engine"), "boringssl") : Map.of();
     }
 
     static Map<String, String> ofJavaClient() {
