@@ -35,7 +35,7 @@ final class ClassArchive {
     /** Writes the archive if the start script has requested one. A failure is only logged. */
     static void writeIfAsked() {
         String asked = System.getProperty("gregor.class.archive", "");
-        if (asked.isEmpty() || Files.exists(Path.of(asked))) {
+        if (asked.isEmpty() || !isWorthWriting(Path.of(asked), Path.of(System.getProperty("gregor.home", "")))) {
             return;
         }
         try {
@@ -43,6 +43,11 @@ final class ClassArchive {
         } catch (JMException | IOException | RuntimeException fault) {
             LOGGER.info("no class archive is written: file={} reason={}", asked, StartFaults.reason(fault));
         }
+    }
+
+    /** A node that restarts with another release would keep its cluster waiting for an archive that it does not use. */
+    static boolean isWorthWriting(Path file, Path home) {
+        return !Files.exists(file) && !Files.exists(home.resolve("updates/next"));
     }
 
     /** Writes a temporary file first, because several nodes of one distribution may stop at the same time. */

@@ -13,6 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClassArchiveTest {
     @Test
+    void noArchiveIsWrittenBeforeARestartWithAnotherRelease(@TempDir Path home) throws IOException {
+        Path file = home.resolve("classes.jsa");
+        Path updates = Files.createDirectory(home.resolve("updates"));
+        assertThat(ClassArchive.isWorthWriting(file, home)).isTrue();
+
+        Files.writeString(updates.resolve("next"), "0.4.1-1\n");
+
+        assertThat(ClassArchive.isWorthWriting(file, home)).isFalse();
+    }
+
+    @Test
     void anArchiveIsSyncedBeforeItGetsItsName(@TempDir Path lib) throws IOException {
         Path dumped = Files.writeString(lib.resolve("classes.jsa.1"), "classes");
         Files.setPosixFilePermissions(dumped, PosixFilePermissions.fromString("r--r--r--"));
