@@ -49,10 +49,17 @@ final class StartFaults implements FrameworkListener, BundleLog.ComponentErrors 
                 .log("bundle fails: bundle={} reason={}", bundle.getSymbolicName(), reason(fault));
         if (fault instanceof BundleException && distribution.contains(bundle) && !failure.isEnding()) {
             failure.report(
-                    "bundle=" + bundle.getSymbolicName() + " cannot start: " + reason(fault)
-                            + "; check that the distribution is complete",
+                    "bundle=" + bundle.getSymbolicName() + " cannot start: " + reason(fault) + "; " + wayOut(fault),
                     null);
         }
+    }
+
+    /** The compression libraries load from copies in the temporary directory. */
+    static String wayOut(Throwable fault) {
+        return rootCause(fault) instanceof UnsatisfiedLinkError
+                ? "the node loads native libraries from directory=" + System.getProperty("java.io.tmpdir")
+                        + ", so check that it is not mounted with noexec"
+                : "check that the distribution is complete";
     }
 
     /** An activation that is overtaken by the stop of its bundle may fail without harm. */
@@ -72,14 +79,19 @@ final class StartFaults implements FrameworkListener, BundleLog.ComponentErrors 
 
     /** The root cause on one line. The exceptions that wrap it add nothing. */
     static String reason(Throwable fault) {
-        Throwable inner = fault;
-        for (@Nullable Throwable cause = fault.getCause(); cause != null; cause = cause.getCause()) {
-            inner = cause;
-        }
+        Throwable inner = rootCause(fault);
         String text = inner.getMessage() == null ? inner.toString() : inner.getMessage();
         boolean isPlain = inner instanceof BundleException || inner == fault;
         return (isPlain ? text : inner.getClass().getSimpleName() + ": " + text)
                 .replaceFirst(" Unresolved requirements: .*", "") // repeats the first part
                 .replaceAll("\\s+", " ");
+    }
+
+    private static Throwable rootCause(Throwable fault) {
+        Throwable inner = fault;
+        for (@Nullable Throwable cause = fault.getCause(); cause != null; cause = cause.getCause()) {
+            inner = cause;
+        }
+        return inner;
     }
 }

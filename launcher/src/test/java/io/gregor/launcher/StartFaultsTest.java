@@ -15,6 +15,15 @@ class StartFaultsTest {
     }
 
     @Test
+    void aNativeLibraryThatDoesNotLoadIsNotBlamedOnTheDistribution() {
+        BundleException unmapped = new BundleException("Activator start error", new UnsatisfiedLinkError("liblz4"));
+
+        assertThat(StartFaults.wayOut(unmapped)).contains(System.getProperty("java.io.tmpdir"), "noexec");
+        assertThat(StartFaults.wayOut(new BundleException("Unable to resolve x")))
+                .contains("distribution is complete");
+    }
+
+    @Test
     void missingPackageIsNamedOnce() {
         BundleException fault = new BundleException(
                 "Unable to resolve x: missing requirement (package=a.b) " + "Unresolved requirements: [(package=a.b)]");
