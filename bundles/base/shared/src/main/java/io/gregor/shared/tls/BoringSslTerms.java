@@ -93,10 +93,11 @@ final class BoringSslTerms {
         if (!isOfKnownKind(key) || key.getEncoded() == null) {
             String curve = key instanceof ECKey elliptic ? " curve=" + elliptic.getParams() : "";
             // Between nodes, the engine and the key cannot change in one step.
-            throw new ConfigException(SslEngineChoice.BORINGSSL + " cannot be used with the private key with alias="
-                    + alias + " algorithm=" + key.getAlgorithm() + curve
-                    + ": it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; keep such a key in the store"
-                    + " until the listener has the engine jdk on all nodes");
+            throw new ConfigException(
+                    SslEngineChoice.BORINGSSL + " cannot be used with the private key with alias="
+                            + alias + " algorithm=" + key.getAlgorithm() + curve
+                            + ": it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; put one of those"
+                            + " into the store, and use this key only once the listener has gregor.ssl.engine=jdk on all nodes");
         }
     }
 

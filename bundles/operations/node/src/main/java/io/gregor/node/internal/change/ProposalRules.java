@@ -7,6 +7,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.config.ValueRefusal;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.InterBrokerKeys;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.secrets.ProviderReferences;
@@ -120,7 +121,8 @@ final class ProposalRules {
                 .filter(key -> KnownKeys.isKnown(key) && !isOwned.test(key) && !isOfOtherNodes(key))
                 .forEach(unowned::add);
         Set<String> onlyOfListeners = new TreeSet<>(unowned);
-        onlyOfListeners.retainAll(DynamicBrokerConfig.DYNAMIC_SECURITY_CONFIGS);
+        onlyOfListeners.removeIf(key -> !DynamicBrokerConfig.DYNAMIC_SECURITY_CONFIGS.contains(key)
+                && !key.equals(GregorConfigs.SSL_ENGINE_CONFIG));
         unowned.removeAll(onlyOfListeners);
         refuse(unowned, "Cannot update these configs dynamically: ");
         refuse(

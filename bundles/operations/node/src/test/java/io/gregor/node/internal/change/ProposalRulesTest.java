@@ -45,6 +45,8 @@ class ProposalRulesTest {
                 "NODE|gregor.handler.swap.timeout.ms=3|Cannot update these configs dynamically: [gregor.handler.swap.timeout.ms]",
                 "NODE|ssl.keystore.location=/x|These security configs can be dynamically updated only per-listener using the"
                         + " listener prefix: [ssl.keystore.location]",
+                "NODE|gregor.ssl.engine=boringssl|These security configs can be dynamically updated only per-listener"
+                        + " using the listener prefix: [gregor.ssl.engine]",
                 "NODE|num.io.threads=abc|num.io.threads=abc must be a whole number, [1,...] (dynamic broker config)",
                 "CLUSTER|num.io.threads=0|num.io.threads=0 must be a whole number, [1,...] (dynamic default config)",
                 "CLUSTER|leader.replication.throttled.rate=-5|leader.replication.throttled.rate=-5 must be a whole number, [0,...]"
