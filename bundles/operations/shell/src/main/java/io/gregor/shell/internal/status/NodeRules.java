@@ -108,7 +108,7 @@ record NodeRules(Survey survey) {
                         CRITICAL,
                         QUORUM,
                         "",
-                        "no controller is active, so nothing fails over; a majority of them must run",
+                        "no controller is active, or the active one does not respond, so nothing fails over; a majority of them must run",
                         "node:list")
                 .withNodes(silent));
     }
