@@ -96,8 +96,8 @@ final class BoringSslTerms {
             throw new ConfigException(
                     SslEngineChoice.BORINGSSL + " cannot be used with the private key with alias="
                             + alias + " algorithm=" + key.getAlgorithm() + curve
-                            + ": it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; put one of those"
-                            + " into the store, and use this key only once the listener has gregor.ssl.engine=jdk on all nodes");
+                            + ": it needs an RSA, EC P-256 or EC P-384 key that the key store hands out; replace it with one."
+                            + " To use the refused key, first give the listener gregor.ssl.engine=jdk on all nodes, and then renew");
         }
     }
 
