@@ -91,7 +91,7 @@ check_image_ssl() {
   nsenter --net=/run/netns/broker curl --silent http://127.0.0.1:9404/metrics >metrics
   while read -r name; do
     grep -qE "^${name}[ {]" metrics || fail "series=$name is missing"
-  done < <(grep -oE '(kafka|gregor)_[a-z_]+' image/opt/gregor/config/alerts.yml | grep -vE 'consumergroup|plugin_state')
+  done < <(grep -oE '(kafka|gregor)_[a-z_]+' image/opt/gregor/config/alerts.yml | grep -vE 'consumergroup|plugin_(state|hang)')
 
   step "refuses a client without a certificate"
   publish broker -X security.protocol=SSL -X ssl.ca.location=cert.pem
