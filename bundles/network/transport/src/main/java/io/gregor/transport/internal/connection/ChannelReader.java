@@ -1,7 +1,6 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.request.FrameIntake;
-import io.gregor.transport.internal.limits.SocketBuffers;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -175,12 +174,10 @@ final class ChannelReader {
         ByteBuffer arrived = readBuffer.flip(); // empty if the bytes went straight into the frame
         connection.traffic().read(bytes, nowNs);
         connections.counters().read(bytes, nowNs);
-        if (connection.traffic().bytesIn() % SocketBuffers.LARGE_BYTES < bytes) {
-            connection
-                    .accepted()
-                    .buffers()
-                    .accountReceive(transport.settings().sockets().receiveBufferBytes());
-        }
+        connection
+                .accepted()
+                .buffers()
+                .accountRead(bytes, transport.settings().sockets().receiveBufferBytes());
         FrameReader.Progress progress = frames.advance(arrived);
         if (progress != FrameReader.Progress.REFUSED && arrived.hasRemaining()) {
             frames.keep(arrived);
