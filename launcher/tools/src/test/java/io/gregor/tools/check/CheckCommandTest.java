@@ -59,6 +59,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void pointsOutBoringSslOnAListenerWithoutTls() throws IOException {
+        node.add("listener.name.plaintext.gregor.ssl.engine=boringssl");
+
+        Report report = node.check();
+
+        assertThat(report.status()).isZero();
+        assertThat(report.under("Warnings"))
+                .anySatisfy(one -> assertThat(one).contains("listener=PLAINTEXT does not encrypt"));
+    }
+
+    @Test
     void reportsNoConsequenceOfARefusedLayout() throws IOException {
         node.add("node.id=one", "num.partitions=0");
 

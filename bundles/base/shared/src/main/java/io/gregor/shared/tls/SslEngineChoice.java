@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code gregor.ssl.engine}. The library loads only for a listener that asks for it. Immutable. */
@@ -21,8 +22,8 @@ public final class SslEngineChoice {
         return isBoringSsl(settings.get(GregorConfigs.SSL_ENGINE_CONFIG));
     }
 
-    private static boolean asksForBoringSsl(NodeConfig config, ListenerName listener) {
-        return isBoringSsl(config.values().originals().get(listener.configPrefix() + GregorConfigs.SSL_ENGINE_CONFIG));
+    private static boolean asksForBoringSsl(AbstractKafkaConfig values, ListenerName listener) {
+        return isBoringSsl(values.originals().get(listener.configPrefix() + GregorConfigs.SSL_ENGINE_CONFIG));
     }
 
     private static boolean isBoringSsl(@Nullable Object value) {
@@ -32,18 +33,17 @@ public final class SslEngineChoice {
     /** Returns a line with the cause and the way out if this listener asks for BoringSSL, and that does not load. */
     public static Optional<String> unmet(NodeConfig config, String listener) {
         ListenerName name = ListenerName.normalised(listener);
-        return asksForBoringSsl(config, name)
+        return asksForBoringSsl(config.values(), name)
                 ? BoringSsl.problem().map(problem -> name.configPrefix() + notLoaded(problem))
                 : Optional.empty();
     }
 
     /** Returns a warning if this listener asks for BoringSSL, but has a protocol without TLS. */
-    public static Optional<String> unused(NodeConfig config, String listener) {
+    public static Optional<String> unused(AbstractKafkaConfig values, String listener) {
         ListenerName name = ListenerName.normalised(listener);
-        SecurityProtocol protocol =
-                config.values().effectiveListenerSecurityProtocolMap().get(name);
+        SecurityProtocol protocol = values.effectiveListenerSecurityProtocolMap().get(name);
         return (protocol == SecurityProtocol.PLAINTEXT || protocol == SecurityProtocol.SASL_PLAINTEXT)
-                        && asksForBoringSsl(config, name)
+                        && asksForBoringSsl(values, name)
                 ? Optional.of("listener=" + listener + " does not encrypt, because it has protocol=" + protocol + "; "
                         + BORINGSSL + " applies only to SSL and SASL_SSL")
                 : Optional.empty();

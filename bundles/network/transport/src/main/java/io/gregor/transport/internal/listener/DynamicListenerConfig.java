@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
@@ -153,21 +154,24 @@ final class DynamicListenerConfig implements NodeReconfigurable {
 
     /** Judges whether a listener's clients would still reach and accept it. Only for the brokers can that be certain. */
     private void judge(PreparedListeners prepared, ConfigChange change, String name) {
-        Optional<String> noEngine = SslEngineChoice.unmet(change.after(), name);
-        if (noEngine.isPresent() && SslEngineChoice.unmet(change.before(), name).isEmpty()) {
-            throw new ConfigException(noEngine.get());
-        }
-        SslEngineChoice.unused(change.after(), name)
-                .filter(any -> SslEngineChoice.unused(change.before(), name).isEmpty())
+        newProblem(change, config -> SslEngineChoice.unmet(config, name)).ifPresent(noEngine -> {
+            throw new ConfigException(noEngine);
+        });
+        newProblem(change, config -> SslEngineChoice.unused(config.values(), name))
                 .ifPresent(prepared::warn);
-        OwnSockets.misdirection(change.after(), name)
-                .filter(doubt -> !OwnSockets.misdirection(change.before(), name).equals(Optional.of(doubt)))
+        newProblem(change, config -> OwnSockets.misdirection(config, name))
                 .ifPresent(
                         doubt -> prepared.warn(doubt + "; its clients reach that one, unless the port is forwarded"));
         CertificateUse before = CertificateUse.of(change.before(), name, prepared.channelsBefore(name));
         CertificateUse after = CertificateUse.of(change.after(), name, prepared.channelsAfter(name));
         Instant now = Instant.ofEpochMilli(transport.time().milliseconds());
         ListenerSetupException.readingStores(() -> after.judge(before, now)).forEach(prepared::warn);
+    }
+
+    /** Returns the problem that the check finds after the change, unless it found the same one before. */
+    private static Optional<String> newProblem(ConfigChange change, Function<NodeConfig, Optional<String>> check) {
+        Optional<String> after = check.apply(change.after());
+        return after.filter(any -> !after.equals(check.apply(change.before())));
     }
 
     /** Reads the settings of the listeners. One that names a missing class, for example, waits without a port. */

@@ -1,6 +1,7 @@
 package io.gregor.node.internal.config;
 
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.tls.SslEngineChoice;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -118,7 +119,7 @@ final class ValueRules {
                 "must be <= replica.lag.time.max.ms=" + lagMs + " to prevent frequent changes in ISR");
     }
 
-    /** Logs values that are allowed but likely to cause failures. */
+    /** Logs values that are allowed, but have no effect or are likely to cause failures. */
     static void warn(Settings settings, NodeKafkaConfig config) {
         int sessionMs = config.getInt(KRaftConfigs.BROKER_SESSION_TIMEOUT_MS_CONFIG);
         if (config.brokerHeartbeatIntervalMs() * 2L > sessionMs) {
@@ -129,6 +130,9 @@ final class ValueRules {
                             KRaftConfigs.BROKER_HEARTBEAT_INTERVAL_MS_CONFIG, config.brokerHeartbeatIntervalMs()),
                     sessionMs);
         }
+        config.effectiveListenerSecurityProtocolMap().keySet().stream()
+                .flatMap(listener -> SslEngineChoice.unused(config, listener.value()).stream())
+                .forEach(warning -> LOGGER.warn("{}", warning));
     }
 
     private void sockets() {
