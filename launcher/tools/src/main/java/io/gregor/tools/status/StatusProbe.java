@@ -13,8 +13,8 @@ public final class StatusProbe {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final NodeStatus SILENT = new NodeStatus(
             Phase.NOT_READY,
-            "its shell does not answer; if that lasts, read logs/server.log, then resume the process with kill -CONT,"
-                    + " or kill it and start it again");
+            "its shell does not answer; if that lasts, read logs/server.log. Resume a suspended process with kill -CONT;"
+                    + " end any other with kill -9, and start it again");
 
     private StatusProbe() {}
 
