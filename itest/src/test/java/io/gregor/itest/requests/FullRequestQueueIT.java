@@ -76,7 +76,7 @@ class FullRequestQueueIT {
             assertAllAnswered(clients);
             assertThat(fewerProcessors).succeedsWithin(LIMIT).satisfies(change -> {
                 assertThat(change.status()).as(change.output()).isZero();
-                assertThat(change.output()).contains("moved=");
+                assertThat(change.output()).containsPattern("moved=\\d+ connections of PLAINTEXT");
             });
             assertDrained(jmx);
             try (RawClient late = RawClient.connect(node.port())) {

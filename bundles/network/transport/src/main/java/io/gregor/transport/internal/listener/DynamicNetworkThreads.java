@@ -98,7 +98,9 @@ final class DynamicNetworkThreads implements NodeReconfigurable {
             for (Resize resize : resizes) {
                 moved = moved.thenCombine(resize.commit(), Integer::sum);
             }
-            return moved.thenApply(count -> resizes.isEmpty() ? "" : "moved=" + count);
+            String listeners =
+                    resizes.stream().map(resize -> resize.listener().name()).collect(Collectors.joining(","));
+            return moved.thenApply(count -> resizes.isEmpty() ? "" : "moved=" + count + " connections of " + listeners);
         }
 
         @Override
