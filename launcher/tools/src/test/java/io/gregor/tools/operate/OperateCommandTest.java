@@ -135,8 +135,10 @@ class OperateCommandTest {
         void givesUpAtItsLimit() throws Exception {
             assertThat(home.gregor("status --wait 3")).isEqualTo(150);
             assertThat(out())
-                    .isEqualTo(placed("not ready: its shell does not answer; if that lasts, read logs/server.log."
-                            + " Resume a suspended process with kill -CONT; end any other with kill -9, and start it again"));
+                    .isEqualTo(
+                            placed(
+                                    "not ready: its shell does not answer; if that lasts, read logs/server.log."
+                                            + " Resume a suspended process with kill -CONT; end any other with kill -9, and start it again"));
             assertThat(home.nowMs()).isEqualTo(3_000);
         }
 

@@ -41,7 +41,8 @@ public final class SslEngineChoice {
     /** Returns a warning if this listener asks for BoringSSL, but has a protocol without TLS. */
     public static Optional<String> unused(AbstractKafkaConfig values, String listener) {
         ListenerName name = ListenerName.normalised(listener);
-        SecurityProtocol protocol = values.effectiveListenerSecurityProtocolMap().get(name);
+        SecurityProtocol protocol =
+                values.effectiveListenerSecurityProtocolMap().get(name);
         return (protocol == SecurityProtocol.PLAINTEXT || protocol == SecurityProtocol.SASL_PLAINTEXT)
                         && asksForBoringSsl(values, name)
                 ? Optional.of("listener=" + listener + " does not encrypt, because it has protocol=" + protocol + "; "
