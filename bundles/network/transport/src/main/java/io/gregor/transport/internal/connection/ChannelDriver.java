@@ -12,7 +12,7 @@ import org.apache.kafka.common.utils.Time;
  *
  * <p>A small request costs one read and one write. OP_READ stays set while a request is in flight, and is cleared only
  * if more bytes arrive meanwhile. The driver then reads after each response without asking the selector, until the
- * socket is empty.
+ * socket is empty. It also does so after a large request, because a busy producer has usually sent the next one by then.
  */
 final class ChannelDriver {
     private final TransportContext transport;
@@ -222,6 +222,7 @@ final class ChannelDriver {
             connections.close(connection);
         } else if (drainState.isDraining()
                 || connection.frames().hasKept()
+                || connection.frames().wasLarge()
                 || connection.hasUnread()
                 || connection.channel().layer().hasBytesBuffered()) {
             reader.read(connection);

@@ -60,6 +60,11 @@ final class FrameReader {
         return isFirst;
     }
 
+    /** Whether the last frame was of a size for the {@link FrameBuffers}. */
+    boolean wasLarge() {
+        return wasLarge;
+    }
+
     /** Where the next read goes: into the frame's borrowed buffer, or into the empty shared one. */
     ByteBuffer readTarget(ByteBuffer shared) {
         ByteBuffer soFar = body;
