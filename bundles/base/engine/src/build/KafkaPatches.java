@@ -14,7 +14,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** The step of the build that changes single instructions in three classes of Kafka. */
+/** The step of the build that changes single instructions in some classes of Kafka. */
 final class KafkaPatches {
     private static final String LOG = "org/apache/kafka/storage/internals/log/";
     private static final String NETWORK = "org/apache/kafka/common/network/";
@@ -34,6 +34,7 @@ final class KafkaPatches {
         KafkaPatches storage = new KafkaPatches(Path.of(arguments[0]), Path.of(arguments[2]));
         storage.patch(LOG + "LogLoader", "recoverLog", KafkaPatches::failOnIoErrors, "FailedRecoveryTest");
         storage.patch(LOG + "LogValidator", "assignOffsetsNonCompressed", KafkaPatches::useCursor, "RecordCursorTest");
+        storage.patch(LOG + "ProducerStateEntry", "findDuplicateBatch", KafkaPatches::searchInLoop, "DuplicateBatchTest");
         KafkaPatches clients = new KafkaPatches(Path.of(arguments[1]), Path.of(arguments[2]));
         clients.patch(NETWORK + "NetworkReceive", "readFrom", KafkaPatches::refuseAlerts, "FrameSizeTest");
     }
@@ -66,17 +67,22 @@ final class KafkaPatches {
         return false;
     }
 
+    /** Replaces {@code batchWithSequenceRange(first, last)} by {@code DuplicateBatch.find(this, first, last)}. */
+    private static boolean searchInLoop(MethodNode method) {
+        return redirect(method, "batchWithSequenceRange", "io/gregor/engine/log/DuplicateBatch", "find");
+    }
+
     /** Replaces {@code size.getInt()} by {@code FrameSize.read(size)}, which does not take a TLS alert for a size. */
     private static boolean refuseAlerts(MethodNode method) {
+        return redirect(method, "getInt", "io/gregor/engine/network/FrameSize", "read");
+    }
+
+    /** Points the first call of a method at a static one, which takes the receiver as its first argument. */
+    private static boolean redirect(MethodNode method, String called, String newOwner, String newName) {
         for (AbstractInsnNode instruction : method.instructions) {
-            if (instruction instanceof MethodInsnNode call && call.name.equals("getInt")) {
-                method.instructions.set(
-                        call,
-                        new MethodInsnNode(
-                                Opcodes.INVOKESTATIC,
-                                "io/gregor/engine/network/FrameSize",
-                                "read",
-                                "(Ljava/nio/ByteBuffer;)I"));
+            if (instruction instanceof MethodInsnNode call && call.name.equals(called)) {
+                String descriptor = "(L" + call.owner + ";" + call.desc.substring(1);
+                method.instructions.set(call, new MethodInsnNode(Opcodes.INVOKESTATIC, newOwner, newName, descriptor));
                 return true;
             }
         }
