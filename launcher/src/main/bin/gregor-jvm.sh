@@ -41,9 +41,10 @@ lib_path() {
 }
 
 # A node's class path also has the bundles that no update replaces, because the class archive serves them best there.
+# The engine comes first. It has most of the classes, and without an archive the JVM searches the jars in turn for each.
 node_path() {
-  printf %s "$(lib_path)"
-  printf ':%s' "$dist"/bundles/{01,05,10,20,26}/*.jar
+  printf '%s:' "$dist"/bundles/{10,01,05,20,26}/*.jar
+  lib_path
 }
 
 # Java decodes paths and arguments by the locale, and as ASCII if a part of the locale is not installed.

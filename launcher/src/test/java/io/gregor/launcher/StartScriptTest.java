@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,7 +154,7 @@ class StartScriptTest extends StartScriptRig {
     }
 
     @Test
-    void bundlesThatAnUpdateReplacesAreNotOnTheClassPath() throws Exception {
+    void theClassPathBeginsWithTheEngineAndLacksBundlesThatAnUpdateReplaces() throws Exception {
         for (String level : List.of("05", "10", "20", "25", "26", "30")) {
             write("my dist/bundles/" + level + "/b.jar", "");
         }
@@ -161,9 +162,9 @@ class StartScriptTest extends StartScriptRig {
         assertThat(run("gregor start"))
                 .containsSequence(
                         "-cp",
-                        Stream.of("01", "05", "10", "20", "26")
-                                .map(level -> ":" + root + "/my dist/bundles/" + level + "/b.jar")
-                                .reduce(root + "/my dist/lib/a.jar", String::concat));
+                        Stream.of("10", "01", "05", "20", "26")
+                                .map(level -> root + "/my dist/bundles/" + level + "/b.jar:")
+                                .collect(Collectors.joining("", "", root + "/my dist/lib/a.jar")));
     }
 
     @ParameterizedTest
