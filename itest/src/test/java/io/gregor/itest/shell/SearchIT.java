@@ -81,7 +81,7 @@ class SearchIT {
 
     @Test
     void oneRecordIsFoundInEachFormat(@TempDir Path folder) throws IOException {
-        operator.deploy("contracts");
+        operator.run("plugin:enable contracts");
         for (Format format : Format.values()) {
             String name = format.name().toLowerCase(Locale.ROOT);
             fill(name, format, 3);
