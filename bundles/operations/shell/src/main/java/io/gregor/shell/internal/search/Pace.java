@@ -29,23 +29,25 @@ final class Pace {
         endMs = workingSinceMs + query.limit().toMillis();
     }
 
-    /** Called between pieces of work. Returns whether the search may go on. */
+    /** Called between pieces of work, which can be single records. Returns whether the search may go on. */
     boolean next() {
-        long workedMs = time.hiResClockMs() - workingSinceMs;
-        return workedMs < TURN_MS ? mayGoOn() : rest(workedMs * (100 - percent) / percent);
+        long nowMs = time.hiResClockMs();
+        long workedMs = nowMs - workingSinceMs;
+        return workedMs < TURN_MS ? mayGoOn(nowMs) : rest(workedMs * (100 - percent) / percent);
     }
 
     /** Returns whether the search may go on. */
     boolean rest(long ms) {
-        for (long leftMs = Math.min(ms, endMs - time.hiResClockMs()); leftMs > 0 && mayGoOn(); leftMs -= REPORT_MS) {
+        long leftMs = Math.min(ms, endMs - time.hiResClockMs());
+        while (leftMs > 0 && mayGoOn(time.hiResClockMs())) {
             time.sleep(Math.min(leftMs, REPORT_MS));
+            leftMs -= REPORT_MS;
         }
         workingSinceMs = time.hiResClockMs();
-        return mayGoOn();
+        return mayGoOn(workingSinceMs);
     }
 
-    private boolean mayGoOn() {
-        long nowMs = time.hiResClockMs();
+    private boolean mayGoOn(long nowMs) {
         if (nowMs - reportedMs >= REPORT_MS) {
             reportedMs = nowMs;
             isAbandoned |= !report.getAsBoolean();
