@@ -77,7 +77,7 @@ final class KafkaPatches {
         return redirect(method, "getInt", "io/gregor/engine/network/FrameSize", "read");
     }
 
-    /** Points the first call of a method at a static one, which takes the receiver as its first argument. */
+    /** Replaces the first call to {@code called} by a call to a static method, whose first argument is the former receiver. */
     private static boolean redirect(MethodNode method, String called, String newOwner, String newName) {
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof MethodInsnNode call && call.name.equals(called)) {

@@ -5,8 +5,8 @@ import org.apache.kafka.storage.internals.log.BatchMetadata;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 
 /**
- * Recognizes a batch that an idempotent producer sends again, for Kafka's {@code ProducerStateEntry}, which the build points here.
- * Kafka's own search builds a stream for each append. Called under the log's lock.
+ * Recognizes a batch that an idempotent producer sends again. The build patches Kafka's {@code ProducerStateEntry} to call this
+ * class, because Kafka's own search builds a stream for each append. Called under the log's lock.
  */
 public final class DuplicateBatch {
     private DuplicateBatch() {}

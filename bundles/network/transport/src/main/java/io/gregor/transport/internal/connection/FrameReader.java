@@ -60,7 +60,7 @@ final class FrameReader {
         return isFirst;
     }
 
-    /** Whether the last frame was of a size for the {@link FrameBuffers}. */
+    /** Whether the last frame was large, that is, of a size that {@link FrameBuffers} lends buffers for. */
     boolean wasLarge() {
         return wasLarge;
     }
