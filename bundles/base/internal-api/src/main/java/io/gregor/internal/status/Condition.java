@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics the topics that it is about
  * @param command the command line that helps: one of the shell, or one that begins with {@code gregor}
  * @param runOn the node on which to run that; null if any broker will do
+ * @param onset when clients that used to work began to fail; null if the condition is of another kind
  */
 public record Condition(
         Level level,
@@ -22,7 +23,8 @@ public record Condition(
         List<Integer> nodes,
         List<String> topics,
         String command,
-        @Nullable Integer runOn) {
+        @Nullable Integer runOn,
+        @Nullable Onset onset) {
     /** The check whose subject is a consumer group. */
     public static final String GROUP = "group";
 
@@ -44,7 +46,7 @@ public record Condition(
 
     /** Creates a condition of the cluster as a whole. */
     public static Condition of(Level level, String check, String subject, String text, String command) {
-        return new Condition(level, check, subject, text, List.of(), List.of(), command, null);
+        return new Condition(level, check, subject, text, List.of(), List.of(), command, null, null);
     }
 
     /** Returns it as a condition of one node, where its command runs too. */
@@ -53,19 +55,28 @@ public record Condition(
     }
 
     public Condition withNodes(List<Integer> ids) {
-        return new Condition(level, check, subject, text, ids, topics, command, runOn);
+        return new Condition(level, check, subject, text, ids, topics, command, runOn, onset);
     }
 
     public Condition withTopics(List<String> names) {
-        return new Condition(level, check, subject, text, nodes, names, command, runOn);
+        return new Condition(level, check, subject, text, nodes, names, command, runOn, onset);
     }
 
     public Condition withText(String line) {
-        return new Condition(level, check, subject, line, nodes, topics, command, runOn);
+        return new Condition(level, check, subject, line, nodes, topics, command, runOn, onset);
     }
 
     public Condition runningOn(int node) {
-        return new Condition(level, check, subject, text, nodes, topics, command, node);
+        return new Condition(level, check, subject, text, nodes, topics, command, node, onset);
+    }
+
+    public Condition withOnset(Onset began) {
+        return new Condition(level, check, subject, text, nodes, topics, command, runOn, began);
+    }
+
+    /** Returns it with another command that helps, which runs on any broker. */
+    public Condition withCommand(String line) {
+        return new Condition(level, check, subject, text, nodes, topics, line, null, onset);
     }
 
     public boolean needsOperator() {

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.status;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.replication.PartitionStatus;
 import io.gregor.internal.status.Condition;
+import io.gregor.shell.internal.journal.History;
 import io.gregor.shell.internal.journal.VisibleChanges;
 import io.gregor.shell.internal.journal.VisibleChanges.Rights;
 import java.util.Comparator;
@@ -28,6 +29,9 @@ record UserStatus(Survey survey, Rights rights) {
         List<PartitionStatus> partitions = survey.partitions().stream()
                 .filter(one -> seesTopic(one.partition().topic()))
                 .toList();
+        Causes causes = new Causes(History.of(survey.journals()).actions().stream()
+                .filter(one -> one.isVisible(this::sees))
+                .toList());
         Map<List<Object>, Condition> folded = new LinkedHashMap<>();
         Stream.of(
                         new NodeRules(survey).conditions(),
@@ -35,6 +39,7 @@ record UserStatus(Survey survey, Rights rights) {
                         survey.reported().flatMap(one -> visible(one).stream()).toList(),
                         new Differences(survey).conditions())
                 .flatMap(List::stream)
+                .map(causes::named)
                 // A leading node that has just restarted does not know that it is still its turn.
                 .filter(one -> !one.check().equals(Condition.RESTART)
                         || restarting.isEmpty()
