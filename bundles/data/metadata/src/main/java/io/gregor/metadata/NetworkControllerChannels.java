@@ -82,6 +82,11 @@ public final class NetworkControllerChannels implements ControllerChannels, Cont
     }
 
     @Override
+    public Object credentials() {
+        return security.credentials();
+    }
+
+    @Override
     public NodeToControllerChannelManager channel(Role role, String name, long retryTimeoutMs) {
         NodeToControllerChannelManager channel = EngineThread.call(
                 classes.loader(),

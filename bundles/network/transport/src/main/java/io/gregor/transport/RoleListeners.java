@@ -6,6 +6,7 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.dispatch.ApiVersionsResponses;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
+import io.gregor.internal.login.KnownClients;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.EngineThread;
@@ -20,6 +21,7 @@ import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.request.FrameIntake;
+import io.gregor.internal.resident.transport.LoginsState;
 import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ListenerRegistrar;
@@ -35,6 +37,7 @@ import io.gregor.transport.internal.limits.AddressRateSubscriber;
 import io.gregor.transport.internal.listener.DynamicTransportConfig;
 import io.gregor.transport.internal.listener.ListenerHandover;
 import io.gregor.transport.internal.listener.SocketServer;
+import io.gregor.transport.internal.login.LoginStore;
 import io.gregor.transport.internal.security.SecurityServices;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +91,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
     private final NodeConfig atStart;
     private final DynamicTransportConfig dynamic;
     private final Slot<TransportState> slot;
+    private final LoginStore logins;
     private final AtomicBoolean wasPrepared = new AtomicBoolean();
     private volatile PluginClasses classes = Utils.class::getClassLoader;
     private volatile boolean hasLeft;
@@ -125,6 +129,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         this.socketServer = new SocketServer(
                 role, inherited.orElse(config), identity.hasRunBefore(), faults, metrics, security, published);
         this.transport = socketServer.transport().publishingTo(handover.events());
+        this.logins = new LoginStore(transport.clients(), config.home(), role, handover.slot(LoginsState.class, role));
         this.dynamic = socketServer.settings(inherited, () -> advance(false));
     }
 
@@ -163,6 +168,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         context.removeFrameworkListener(this);
         whileOpen.close();
         registrations.close();
+        logins.close();
         if (handover.isNodeRunning() && socketServer.isOpen()) {
             hasLeft = true;
             TransportState state =
@@ -362,6 +368,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
 
     private void registerServices() {
         registrations.add(TransportView.class, socketServer.view());
+        registrations.add(KnownClients.class, socketServer.clients());
         registrations.add(ConnectionControl.class, transport.processors());
         registrations.add(RequestGate.class, transport.gate());
         registrations.add(NodeReconfigurable.class, dynamic);

@@ -38,6 +38,9 @@ public record EntryContext(long undoes, long undoneBy, long offset, Map<String, 
     /** For an applied file, its steps in the journals of other nodes, such as {@code 7@2 4@3}. */
     public static final String OTHER_STEPS = "otherSteps";
 
+    /** The warnings about the clients that the change has locked out, one a line. */
+    public static final String LOCKED_OUT = "lockedOut";
+
     /** Returns a note, or an empty text. */
     public String note(String name) {
         return notes.getOrDefault(name, "");

@@ -1,6 +1,7 @@
 package io.gregor.internal.change;
 
 import io.gregor.internal.change.Journal.State;
+import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.node.NodeConfig;
 import java.util.List;
 import java.util.Map;
@@ -120,12 +121,18 @@ public interface LiveConfig {
      *     may be empty
      * @param warnings the {@link PreparedChange#warnings} of a proposal, after its losses
      * @param losses those of the warnings that say which protection the change lifts
+     * @param lockedOut the {@link PreparedChange#lockedOut} clients of this node
      */
     record Outcome(
-            ApiError error, long number, CompletableFuture<String> after, List<String> warnings, List<String> losses) {
+            ApiError error,
+            long number,
+            CompletableFuture<String> after,
+            List<String> warnings,
+            List<String> losses,
+            List<KnownClient> lockedOut) {
         /** An outcome without warnings. */
         public Outcome(ApiError error, long number, CompletableFuture<String> after) {
-            this(error, number, after, List.of(), List.of());
+            this(error, number, after, List.of(), List.of(), List.of());
         }
     }
 

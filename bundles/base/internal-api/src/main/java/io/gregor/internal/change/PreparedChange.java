@@ -1,5 +1,6 @@
 package io.gregor.internal.change;
 
+import io.gregor.internal.login.KnownClient;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,6 +20,11 @@ public interface PreparedChange {
 
     /** Returns a line for each doubt that is no reason to refuse the change. A dry run shows them too. */
     default List<String> warnings() {
+        return List.of();
+    }
+
+    /** Returns the clients that get in now, and could not connect again after the change. */
+    default List<KnownClient> lockedOut() {
         return List.of();
     }
 

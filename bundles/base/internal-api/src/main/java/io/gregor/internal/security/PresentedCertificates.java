@@ -8,6 +8,9 @@ public interface PresentedCertificates {
     /** The certificates of the key store, with their chains; none if the keys come from elsewhere. */
     List<X509Certificate> certificates();
 
+    /** A text that is the same for all layers that ask clients for the same certificates; empty if it asks for none. */
+    String certificateRequest();
+
     /** Whether a node that connects with this listener's settings verifies host names, and by the rules of the JDK. */
     boolean verifiesHostNames();
 

@@ -1,6 +1,7 @@
 package io.gregor.shared.change;
 
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.login.KnownClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,11 @@ public final class PreparedChanges {
         return changes.stream().flatMap(change -> change.warnings().stream()).toList();
     }
 
+    /** Returns the clients that any of the changes locks out. */
+    public static List<KnownClient> lockedOutBy(List<? extends PreparedChange> changes) {
+        return changes.stream().flatMap(change -> change.lockedOut().stream()).toList();
+    }
+
     /** Completes when all reports have completed, with the non-empty ones in one line. */
     public static CompletableFuture<String> joinReports(List<CompletableFuture<String>> reports, String separator) {
         return CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new))
@@ -67,6 +73,11 @@ public final class PreparedChanges {
             @Override
             public List<String> warnings() {
                 return warningsOf(changes);
+            }
+
+            @Override
+            public List<KnownClient> lockedOut() {
+                return lockedOutBy(changes);
             }
         };
     }

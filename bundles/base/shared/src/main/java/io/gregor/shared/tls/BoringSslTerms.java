@@ -3,7 +3,9 @@ package io.gregor.shared.tls;
 import io.gregor.boringssl.BoringSsl;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.interfaces.ECKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
@@ -18,7 +20,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SslConfigs;
 
 /** Makes the {@code ssl.*} keys mean for BoringSSL what they mean for the JDK, and refuses what it cannot honour. Immutable. */
-final class BoringSslTerms {
+public final class BoringSslTerms {
     static final String TLS_12 = "TLSv1.2";
     private static final String TLS_13 = "TLSv1.3";
 
@@ -101,7 +103,12 @@ final class BoringSslTerms {
         }
     }
 
-    private static boolean isOfKnownKind(PrivateKey key) throws GeneralSecurityException {
+    /** Whether BoringSSL takes a client's certificate with this key over this version of TLS. */
+    public static boolean acceptsClient(PublicKey key, String version) throws GeneralSecurityException {
+        return isOfKnownKind(key) || (key instanceof ECKey && version.equals(TLS_12));
+    }
+
+    private static boolean isOfKnownKind(Key key) throws GeneralSecurityException {
         if (!(key instanceof ECKey elliptic)) {
             return key.getAlgorithm().equals("RSA");
         }

@@ -5,8 +5,10 @@ import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.plugin.PluginClasses;
+import io.gregor.shared.pem.StoreStamp;
 import io.gregor.shared.secrets.SecretValues;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +72,14 @@ public final class OutgoingSecurity implements AutoCloseable {
     /** Returns a builder for one selector. The function gives the protocol for the id of a connection. */
     public ChannelBuilder channels(Function<String, SecurityProtocol> protocols) {
         return new OutgoingChannelBuilder(this, protocols);
+    }
+
+    /** Returns a value that changes with the settings and with the store files. */
+    public Object credentials() {
+        OutgoingSettings now = settings;
+        Map<String, Object> given = now.config().values().originals();
+        given.putAll(now.config().values().originalsWithPrefix(now.listener().configPrefix()));
+        return List.of(now, StoreStamp.of(given));
     }
 
     /** The number of the current SASL login. */

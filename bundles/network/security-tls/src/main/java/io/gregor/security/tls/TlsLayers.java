@@ -5,6 +5,7 @@ import io.gregor.api.security.ChannelLayers;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.ListenerSetupException;
+import io.gregor.internal.login.KnownClients;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.CertificateRow;
 import io.gregor.internal.security.Certificates;
@@ -57,6 +58,17 @@ public final class TlsLayers implements ChannelLayers, Certificates {
 
     /** Does nothing: the service goes only when the node stops. */
     void unbindOpen(ListenersOpen closed) {}
+
+    @Reference(
+            target = "(role=controller)",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    void bindNodes(KnownClients ofController) {
+        listeners.protect(ofController);
+    }
+
+    /** Does nothing: the successor takes its place, and a closed transport judges nobody. */
+    void unbindNodes(KnownClients gone) {}
 
     @Deactivate
     void deactivate() {

@@ -5,6 +5,7 @@ import io.gregor.api.security.SecuredConnection;
 import io.gregor.engine.network.ConnectionMetadata;
 import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.handover.Relay;
+import io.gregor.internal.login.Login;
 import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.request.OutgoingResponse;
 import java.nio.ByteBuffer;
@@ -71,7 +72,8 @@ public record ConnectionState(
             long throttledUntilNs,
             short lastApiKey,
             String clientId,
-            ClientInformation client) {}
+            ClientInformation client,
+            @Nullable Login login) {}
 
     /**
      * The rest of a response.

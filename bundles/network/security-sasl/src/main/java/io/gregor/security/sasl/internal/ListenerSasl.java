@@ -4,9 +4,13 @@ import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.api.security.SaslMechanism;
 import io.gregor.api.security.SecuredConnection;
+import io.gregor.internal.login.LockOut;
+import io.gregor.internal.login.Login;
+import io.gregor.internal.login.LoginJudge;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.network.Authenticator;
@@ -18,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Authenticates the connections of one listener with its mechanisms. Immutable. */
-public final class ListenerSasl implements ListenerAuthenticator {
+public final class ListenerSasl implements ListenerAuthenticator, LoginJudge {
     private static final Logger LOGGER = LoggerFactory.getLogger(ListenerSasl.class);
     private static final String MAX_RECEIVE_SIZE = BrokerSecurityConfigs.SASL_SERVER_MAX_RECEIVE_SIZE_CONFIG;
 
@@ -73,6 +77,11 @@ public final class ListenerSasl implements ListenerAuthenticator {
     @Override
     public List<String> problems() {
         return mechanisms.problems();
+    }
+
+    @Override
+    public Optional<LockOut> judge(Login login, long nowMs) {
+        return login.mechanism().isEmpty() ? Optional.empty() : mechanisms.judge(login.mechanism(), login.user());
     }
 
     @Override

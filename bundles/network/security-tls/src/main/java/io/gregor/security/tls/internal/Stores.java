@@ -1,12 +1,17 @@
 package io.gregor.security.tls.internal;
 
+import io.gregor.shared.pem.PemSslEngineFactory;
 import io.gregor.shared.pem.StoreStamp;
 import io.gregor.shared.tls.ListenerSslEngineFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.net.ssl.TrustManagerFactory;
+import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 
 /**
@@ -34,6 +39,29 @@ record Stores(
     /** The certificate of a store that expires first. */
     Optional<StoredCertificate> firstToExpire(StoreKind kind) {
         return of(kind).stream().min(Comparator.comparingLong(StoredCertificate::notAfterMs));
+    }
+
+    /** Each chain of the key store, with the listener's own certificate first. */
+    List<List<X509Certificate>> ownChains() {
+        List<List<X509Certificate>> chains = new ArrayList<>();
+        for (StoredCertificate one : of(StoreKind.KEY)) {
+            if (chains.isEmpty() || !one.alias().endsWith("]")) {
+                chains.add(new ArrayList<>());
+            }
+            chains.get(chains.size() - 1).add(one.certificate());
+        }
+        return chains;
+    }
+
+    /** Whether a node that connects with these settings verifies host names, and by the rules of the JDK. */
+    boolean verifiesHostNames() {
+
+        String ofJdk = TrustManagerFactory.getDefaultAlgorithm();
+        return engines instanceof PemSslEngineFactory
+                && StoreReader.isKeyManagerOfJdk(settings)
+                && ofJdk.equals(settings.getOrDefault(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG, ofJdk))
+                && settings.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG) instanceof String algorithm
+                && !algorithm.isBlank();
     }
 
     /** The certificates of one store. */

@@ -3,8 +3,10 @@ package io.gregor.security.tls.internal;
 import io.gregor.api.security.ChannelLayer;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.api.security.SecuredConnection;
+import io.gregor.internal.login.LockOut;
+import io.gregor.internal.login.Login;
+import io.gregor.internal.login.LoginJudge;
 import io.gregor.internal.security.PresentedCertificates;
-import io.gregor.shared.pem.PemSslEngineFactory;
 import io.gregor.shared.pem.StoreStamp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,13 +14,11 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.network.ConnectionMode;
 import org.apache.kafka.common.network.DirectSslTransportLayer;
 import org.apache.kafka.common.network.GatheringSslTransportLayer;
@@ -34,11 +34,12 @@ import org.jspecify.annotations.Nullable;
  * an immutable {@link Stores}. Replaced stores are closed only at the following reload, because a processor may have
  * just read the reference.
  */
-final class TlsLayer implements ChannelLayer, PresentedCertificates {
+final class TlsLayer implements ChannelLayer, PresentedCertificates, LoginJudge {
     private final ListenerSecurity security;
     private final SslFactory factory;
     private final Consumer<TlsLayer> onEnd;
     private volatile Stores stores;
+    private volatile HandshakeJudge judge;
     private volatile String problem = "";
     private volatile boolean isRetired;
     private volatile boolean isClosed;
@@ -57,6 +58,7 @@ final class TlsLayer implements ChannelLayer, PresentedCertificates {
         this.security = security;
         this.onEnd = onEnd;
         this.stores = read;
+        this.judge = new HandshakeJudge(read);
         this.seen = read.stamp();
         this.tried = read.stamp();
         this.factory = new SslFactory(ConnectionMode.SERVER, null, isInterBroker);
@@ -91,13 +93,22 @@ final class TlsLayer implements ChannelLayer, PresentedCertificates {
 
     @Override
     public boolean verifiesHostNames() {
-        Map<String, Object> settings = stores.settings();
-        String ofJdk = TrustManagerFactory.getDefaultAlgorithm();
-        return stores.engines() instanceof PemSslEngineFactory
-                && StoreReader.isKeyManagerOfJdk(settings)
-                && ofJdk.equals(settings.getOrDefault(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG, ofJdk))
-                && settings.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG) instanceof String algorithm
-                && !algorithm.isBlank();
+        return stores.verifiesHostNames();
+    }
+
+    @Override
+    public String certificateRequest() {
+        return judge.certificateRequest();
+    }
+
+    @Override
+    public Optional<LockOut> judge(Login login, long nowMs) {
+        return judge.judge(login, nowMs);
+    }
+
+    @Override
+    public boolean distrustsItself() {
+        return judge.distrustsItself();
     }
 
     @Override
@@ -166,12 +177,13 @@ final class TlsLayer implements ChannelLayer, PresentedCertificates {
     /**
      * Reloads the stores for new connections.
      *
+     * @param check throws a ConfigException if the new stores would lock out somebody who must get in
      * @throws ConfigException if they cannot be used; the current stores then stay in use
      */
-    void reload(long nowMs) {
+    void reload(long nowMs, Consumer<LoginJudge> check) {
         tried = StoreStamp.of(security.settings());
         try {
-            use(new StoreReader(security).read(nowMs));
+            use(new StoreReader(security).read(nowMs), check);
             problem = "";
         } catch (ConfigException e) {
             problem = StoreErrors.reasons(e);
@@ -179,8 +191,10 @@ final class TlsLayer implements ChannelLayer, PresentedCertificates {
         }
     }
 
-    private void use(Stores next) {
+    private void use(Stores next, Consumer<LoginJudge> check) {
+        HandshakeJudge nextJudge = new HandshakeJudge(next);
         try {
+            check.accept(nextJudge);
             factory.reconfigure(LoadedEngines.settings(next));
         } catch (ConfigException e) {
             Utils.closeQuietly(next.engines(), "stores that are not used");
@@ -192,6 +206,7 @@ final class TlsLayer implements ChannelLayer, PresentedCertificates {
         }
         previous = stores;
         stores = next;
+        judge = nextJudge;
     }
 
     private ConfigException refused(ConfigException e) {

@@ -3,11 +3,13 @@ package io.gregor.security.tls.internal;
 import io.gregor.api.security.ChannelLayer;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.change.Journal;
+import io.gregor.internal.login.KnownClients;
 import io.gregor.internal.security.CertificateRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -35,6 +37,7 @@ public final class TlsListeners {
     private final CertificateBeans beans;
     private final List<TlsLayer> layers = new CopyOnWriteArrayList<>();
     private volatile boolean isBrokerOpen;
+    private volatile @Nullable KnownClients nodes;
 
     /**
      * Starts without listeners.
@@ -82,6 +85,11 @@ public final class TlsListeners {
     /** Notes that the inter-broker listener takes connections. Any thread. */
     public void brokerOpened() {
         isBrokerOpen = true;
+    }
+
+    /** Sets who knows the nodes that connect to this controller; null while nobody does. Any thread. */
+    public void protect(@Nullable KnownClients ofController) {
+        nodes = ofController;
     }
 
     /** Removes the MBeans of a retired layer. If the layer is closed, also releases its stores. */
@@ -136,7 +144,8 @@ public final class TlsListeners {
     private void reload(TlsLayer layer, @Nullable String who, String source) {
         String before = layer.stores().summary();
         try {
-            layer.reload(time.milliseconds());
+            layer.reload(time.milliseconds(), stores -> Optional.ofNullable(nodes)
+                    .ifPresent(known -> known.checkStores(layer.listener(), stores)));
             LOGGER.info(
                     "new certificates of a listener: listener={} {}",
                     layer.listener(),

@@ -268,6 +268,7 @@ final class ChannelReader {
     private void closeInvalidFrame(ClientConnection connection) {
         int limitBytes = transport.settings().sockets().maxRequestBytes();
         transport.refusedFrames().note(connection, limitBytes);
+        connection.login().refused();
         LOGGER.debug(
                 "frame refused: sizeBytes={} limitBytes={} connection={}",
                 connection.frames().length(),

@@ -45,6 +45,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
     private volatile short lastApiKey = -1;
     private String clientId = ""; // others may see an earlier one
 
+    private final ConnectionLogin login;
     private final ProgressTimeout progressTimeout = new ProgressTimeout(this);
     private volatile boolean closeOrdered;
     private volatile @Nullable ForceCompletable requestInFlight;
@@ -76,6 +77,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         this.frames = new FrameReader(
                 transport.maxRequestBytes(), transport.memory(), transport.frameBuffers(), this::memoryGranted);
         this.traffic = traffic;
+        this.login = new ConnectionLogin(transport.clients(), this);
         this.owner = owner;
         parts.mailbox().receiver(this::wake);
     }
@@ -121,6 +123,10 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         return traffic;
     }
 
+    ConnectionLogin login() {
+        return login;
+    }
+
     MuteState muteState() {
         return muteState;
     }
@@ -160,7 +166,8 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
                 throttledUntilNs,
                 lastApiKey,
                 clientId,
-                clientInformation);
+                clientInformation,
+                login.get());
     }
 
     /** Continues where a predecessor has stopped. Call it before the connection arrives at its processor. */
@@ -171,6 +178,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         lastApiKey = left.lastApiKey();
         clientId = left.clientId();
         clientInformation = left.client();
+        login.inherit(left.login());
         cipher = parts.channel().metadata().cipherInformation();
         hasUnread = true;
     }
@@ -336,6 +344,7 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
     @Override
     public void clientId(String id) {
         clientId = id.equals(clientId) ? clientId : id;
+        login.requested(lastApiKey, clientId);
     }
 
     @Override

@@ -134,6 +134,7 @@ public final class ConnectionSet {
         Throwable reason =
                 fault instanceof HandshakeTaskException && fault.getCause() != null ? fault.getCause() : fault;
         if (reason instanceof SSLException || reason.getCause() != null || !(reason instanceof IOException)) {
+            connection.login().refused();
             transport
                     .failures()
                     .note(
@@ -156,6 +157,7 @@ public final class ConnectionSet {
         }
         connection.markClosed();
         release(connection);
+        connection.login().closed();
         counters.closed.add(1, transport.time().nanoseconds());
         try {
             connection.channel().close();

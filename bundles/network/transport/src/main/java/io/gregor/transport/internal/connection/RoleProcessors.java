@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.internal.login.Login;
 import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.ConnectionControl;
@@ -29,6 +30,11 @@ public final class RoleProcessors implements ConnectionControl {
 
     Stream<ClientConnection> connections() {
         return running.stream().flatMap(processor -> processor.connections().all().stream());
+    }
+
+    Stream<Login> logins() {
+        return connections()
+                .flatMap(connection -> Stream.ofNullable(connection.login().get()));
     }
 
     /** Makes all processors check their limits and waiting connections again. */

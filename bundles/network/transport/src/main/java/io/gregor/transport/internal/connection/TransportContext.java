@@ -12,6 +12,7 @@ import io.gregor.transport.internal.limits.ConnectionRateQuotas;
 import io.gregor.transport.internal.limits.ExcessConnections;
 import io.gregor.transport.internal.limits.RequestMemoryPool;
 import io.gregor.transport.internal.limits.SocketBufferBudget;
+import io.gregor.transport.internal.login.RoleLogins;
 import io.gregor.transport.internal.metrics.MetricScope;
 import io.gregor.transport.internal.metrics.RateLimitedLog;
 import io.gregor.transport.internal.metrics.SampleWindows;
@@ -48,6 +49,7 @@ public final class TransportContext {
     private final RateLimitedLog failures;
     private final ExcessConnections excess;
     private final InlineWatchdog watchdog;
+    private final RoleLogins clients;
     private final IntSupplier maxRequestBytes = this::askedMaxRequestBytes;
     private final Map<ListenerName, HandshakeExecutor> handshakeExecutors = new ConcurrentHashMap<>();
     private final AtomicBoolean hasMetrics = new AtomicBoolean(true);
@@ -91,6 +93,7 @@ public final class TransportContext {
         this.refusedFrames = new RefusedFrames(time);
         this.failures = new RateLimitedLog(time);
         this.excess = new ExcessConnections(protection.quotas(), processors::connections);
+        this.clients = new RoleLogins(settings.nodeId(), role, time, processors::logins);
         this.watchdog = new InlineWatchdog("gregor-inline-watch-" + role.property(), this.faults);
     }
 
@@ -112,6 +115,11 @@ public final class TransportContext {
 
     LoginEvents logins() {
         return logins;
+    }
+
+    /** How the clients have got in. */
+    public RoleLogins clients() {
+        return clients;
     }
 
     public Time time() {

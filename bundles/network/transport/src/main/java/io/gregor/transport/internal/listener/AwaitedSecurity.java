@@ -43,7 +43,10 @@ final class AwaitedSecurity {
 
     /** Tells by the empty name, which no service has, because the parts may be those of a previous version. */
     static boolean isUsedBy(Listener.Setup setup) {
-        ListenerChannels channels = setup.channels();
+        return isUsedBy(setup.channels());
+    }
+
+    static boolean isUsedBy(@Nullable ListenerChannels channels) {
         return channels != null && channels.parts().authenticatorName().isEmpty();
     }
 

@@ -55,10 +55,12 @@ final class DynamicListenerConfig implements NodeReconfigurable {
 
     private final SocketServer socketServer;
     private final TransportContext transport;
+    private final ListenerLogins logins;
 
     DynamicListenerConfig(SocketServer socketServer, TransportContext transport) {
         this.socketServer = socketServer;
         this.transport = transport;
+        this.logins = new ListenerLogins(socketServer);
     }
 
     @Override
@@ -125,7 +127,9 @@ final class DynamicListenerConfig implements NodeReconfigurable {
             prepared.causeOf(after.interBrokerListener()).ifPresent(rules::refuseNewInterBroker);
             if (!change.isReplay()) {
                 settings.keySet().forEach(endpoint -> judge(prepared, change, endpoint.listener()));
+                logins.checkNodes(prepared::judgeAfter);
             }
+            prepared.locksOut(logins.lockedOutBy(prepared::judgeAfter));
         } catch (RuntimeException refused) {
             prepared.undo();
             throw refused;

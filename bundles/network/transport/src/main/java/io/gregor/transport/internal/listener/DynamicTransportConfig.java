@@ -3,6 +3,7 @@ package io.gregor.transport.internal.listener;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.change.PreparedChanges;
 import java.util.ArrayList;
@@ -100,6 +101,11 @@ public final class DynamicTransportConfig implements NodeReconfigurable {
             @Override
             public List<String> warnings() {
                 return all.warnings();
+            }
+
+            @Override
+            public List<KnownClient> lockedOut() {
+                return all.lockedOut();
             }
         };
     }

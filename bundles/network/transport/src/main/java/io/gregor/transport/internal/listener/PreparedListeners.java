@@ -2,10 +2,13 @@ package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.login.KnownClient;
+import io.gregor.internal.login.LoginJudge;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.QuotaSettings;
+import io.gregor.transport.internal.login.Entrance;
 import io.gregor.transport.internal.security.ListenerChannels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +47,7 @@ final class PreparedListeners implements PreparedChange {
     private final List<Change> changes = new ArrayList<>();
     private final Map<Endpoint, String> causes = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private List<KnownClient> lockedOut = List.of();
 
     /**
      * The change of one listener. Immutable.
@@ -100,6 +104,28 @@ final class PreparedListeners implements PreparedChange {
                 .findFirst()
                 .map(change -> change.setup().channels())
                 .orElse(channelsBefore(name));
+    }
+
+    /** Returns what judges the clients of a listener after the commit. */
+    LoginJudge judgeAfter(String name) {
+        if (!socketServer.isOpen() || new WaitingListeners(causes).causeOf(name).isPresent()) {
+            return Entrance.UNKNOWN;
+        }
+        return changes.stream()
+                .map(Change::endpoint)
+                .filter(endpoint -> endpoint.listener().equals(name))
+                .findFirst()
+                .map(endpoint -> ListenerLogins.judge(endpoint.port(), channelsAfter(name)))
+                .orElse(Entrance.REMOVED);
+    }
+
+    void locksOut(List<KnownClient> clients) {
+        lockedOut = clients;
+    }
+
+    @Override
+    public List<KnownClient> lockedOut() {
+        return lockedOut;
     }
 
     /** The acceptor of an existing listener. */
@@ -174,6 +200,7 @@ final class PreparedListeners implements PreparedChange {
                 .filter(listener -> changes.stream().noneMatch(change -> listener.equals(change.existing())))
                 .toList();
         List<CompletableFuture<String>> draining = apply(waiting);
+        transport.clients().noteLockedOut(lockedOut);
         end(leaving, removed);
         draining.addAll(drain(removed));
         return CompletableFuture.allOf(draining.toArray(new CompletableFuture<?>[0]))

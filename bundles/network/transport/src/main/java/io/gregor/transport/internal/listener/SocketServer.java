@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.login.KnownClients;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
@@ -240,6 +241,11 @@ public final class SocketServer {
         return new SocketServerView(transport, () -> listeners, this::waiting);
     }
 
+    /** The clients that have got in, as the present listeners judge them. */
+    public KnownClients clients() {
+        return new ListenerLogins(this);
+    }
+
     /** Drains all listeners before the node stops. */
     public ListenersDrain drain() {
         return new RoleDrain(this, transport);
@@ -262,6 +268,10 @@ public final class SocketServer {
     List<Listener> abandon() {
         phase.set(Phase.CLOSED);
         return listeners;
+    }
+
+    NodeConfig config() {
+        return config;
     }
 
     Role role() {

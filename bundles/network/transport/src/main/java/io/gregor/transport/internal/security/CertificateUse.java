@@ -4,6 +4,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.security.PresentedCertificates;
 import io.gregor.shared.network.TrustedProxies;
+import io.gregor.shared.tls.HostNames;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -188,10 +188,12 @@ public final class SecureChannel {
 
     /** Who the client claims to be, or else who it was before a re-authentication; empty if neither is known. */
     public String claimedPrincipalName() {
-        return authenticator instanceof SaslAuthentication sasl
-                        && !sasl.claimedUser().isEmpty()
-                ? KafkaPrincipal.USER_TYPE + ":" + sasl.claimedUser()
-                : principalName();
+        return claimedUser().isEmpty() ? principalName() : KafkaPrincipal.USER_TYPE + ":" + claimedUser();
+    }
+
+    /** The name that the client has given its SASL mechanism; empty if there is none, or the mechanism does not tell it. */
+    public String claimedUser() {
+        return authenticator instanceof SaslAuthentication sasl ? sasl.claimedUser() : "";
     }
 
     public ChannelMetadataRegistry metadata() {

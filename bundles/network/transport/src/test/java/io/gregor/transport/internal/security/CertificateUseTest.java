@@ -24,7 +24,12 @@ class CertificateUseTest {
     private static final String DIRECT = "127.0.0.1:1";
 
     private record Presented(List<X509Certificate> certificates, boolean verifiesHostNames, List<String> differences)
-            implements PresentedCertificates {}
+            implements PresentedCertificates {
+        @Override
+        public String certificateRequest() {
+            return "";
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({

@@ -65,20 +65,28 @@ public final class SelectorLink implements CallSender.Link {
 
     @Override
     public ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException {
-        ByteBuffer response = send(header(Peers.API_KEY, REQUEST_HEADER_VERSION), head, payload);
+        ByteBuffer response = send(header(Peers.API_KEY, REQUEST_HEADER_VERSION, NAME), head, payload);
         ResponseHeader.parse(response, RESPONSE_HEADER_VERSION);
         return response;
     }
 
     /** Waits for the response to an ApiVersions request, which every node serves without a right. */
     public void ping() throws IOException {
-        ApiKeys api = ApiKeys.API_VERSIONS;
-        send(header(api.id, api.requestHeaderVersion((short) 0)), ByteBuffer.allocate(0), ByteBuffer.allocate(0));
+        ping(NAME);
     }
 
-    private static ByteBuffer header(short apiKey, short headerVersion) {
+    /** Like {@link #ping()}, with this client id. */
+    public void ping(String clientId) throws IOException {
+        ApiKeys api = ApiKeys.API_VERSIONS;
+        send(
+                header(api.id, api.requestHeaderVersion((short) 0), clientId),
+                ByteBuffer.allocate(0),
+                ByteBuffer.allocate(0));
+    }
+
+    private static ByteBuffer header(short apiKey, short headerVersion, String clientId) {
         RequestHeaderData fields =
-                new RequestHeaderData().setRequestApiKey(apiKey).setClientId(NAME);
+                new RequestHeaderData().setRequestApiKey(apiKey).setClientId(clientId);
         return MessageUtil.toByteBufferAccessor(fields, headerVersion).buffer();
     }
 

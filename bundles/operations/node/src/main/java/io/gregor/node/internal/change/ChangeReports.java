@@ -198,7 +198,9 @@ final class ChangeReports {
 
     private static void end(PendingChange change, ApiError error, long number, CompletableFuture<String> report) {
         var unused = report.thenAccept(change.after()::complete);
-        change.outcome().complete(new Outcome(error, number, change.after(), change.warnings(), change.losses()));
+        change.outcome()
+                .complete(new Outcome(
+                        error, number, change.after(), change.warnings(), change.losses(), change.lockedOut()));
     }
 
     private long write(PendingChange change, State state, String result) {

@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.node.LiveConfigState;
@@ -250,8 +251,7 @@ final class EffectiveValues {
      * @return the report of the follow-up work
      * @throws ConfigException or InvalidSettingsException with the reason
      */
-    CompletableFuture<String> replaceFile(
-            Settings next, Set<String> readAgain, Predicate<String> mustResolve, boolean isDryRun) {
+    Replaced replaceFile(Settings next, Set<String> readAgain, Predicate<String> mustResolve, boolean isDryRun) {
         Settings previous = layers.file();
         NodeConfig previousParsed = layers.fixed();
         boolean isCommitted = false;
@@ -266,7 +266,7 @@ final class EffectiveValues {
             PreparedParts prepared = parts.prepare(applied, before -> before.with(Scope.NODE, expanded), readAgain);
             if (isDryRun) {
                 prepared.undo();
-                return CompletableFuture.completedFuture("");
+                return new Replaced(CompletableFuture.completedFuture(""), prepared.lockedOut());
             }
             isCommitted = true;
             Map<String, String> failed = prepared.commit();
@@ -277,7 +277,7 @@ final class EffectiveValues {
             wanted = nextWanted;
             applied = nextApplied;
             compareWithFile();
-            return prepared.report();
+            return new Replaced(prepared.report(), prepared.lockedOut());
         } finally {
             if (!isReplaced) {
                 layers.file(previous, previousParsed);
@@ -387,4 +387,7 @@ final class EffectiveValues {
         }
         notApplied = Collections.unmodifiableMap(shown);
     }
+
+    /** The report of the follow-up work of {@link #replaceFile}, and the clients that it locks out. Immutable. */
+    record Replaced(CompletableFuture<String> report, List<KnownClient> lockedOut) {}
 }

@@ -51,14 +51,16 @@ final class FileReload {
     Outcome run() {
         try {
             Settings next = readLiveKeys();
-            CompletableFuture<String> report = values.replaceFile(next, Set.of(), key -> true, isDryRun);
+            EffectiveValues.Replaced replaced = values.replaceFile(next, Set.of(), key -> true, isDryRun);
+            CompletableFuture<String> report = replaced.report();
             boolean isChange = !isDryRun && !(before.isEmpty() && after.isEmpty());
             return new Outcome(
                     ApiError.NONE,
                     isChange ? reports.reloaded(who, before, after, report) : -1,
                     report,
                     losses,
-                    losses);
+                    losses,
+                    replaced.lockedOut());
         } catch (InvalidSettingsException | ConfigException refused) {
             String reason = String.valueOf(refused.getMessage());
             long number = isDryRun ? -1 : reports.reloadRefused(who, before, after, reason);

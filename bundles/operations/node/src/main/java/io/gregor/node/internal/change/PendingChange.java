@@ -6,6 +6,7 @@ import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.LiveConfig.Store;
+import io.gregor.internal.login.KnownClient;
 import io.gregor.shared.listener.LayoutChange;
 import io.gregor.shared.listener.ListenerLayout;
 import java.util.List;
@@ -44,6 +45,7 @@ final class PendingChange {
     private @Nullable PreparedParts prepared;
     private List<String> warnings = List.of();
     private List<String> losses = List.of();
+    private List<KnownClient> lockedOut = List.of();
     private State state = State.STORING;
     private @Nullable JournalLine line;
     private boolean isEchoed;
@@ -135,6 +137,11 @@ final class PendingChange {
     void prepared(PreparedParts change) {
         prepared = change;
         warnings = change.warnings();
+        lockedOut = change.lockedOut();
+    }
+
+    List<KnownClient> lockedOut() {
+        return lockedOut;
     }
 
     /** Its losses, and the warnings of its last preparation. */

@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.login.KnownClient;
 import io.gregor.shared.change.PreparedChanges;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,10 @@ final class PreparedParts {
 
     List<String> warnings() {
         return PreparedChanges.warningsOf(prepared);
+    }
+
+    List<KnownClient> lockedOut() {
+        return PreparedChanges.lockedOutBy(prepared);
     }
 
     void undo() {

@@ -6,6 +6,7 @@ import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.ListenerSetupException;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.node.LiveConfigState;
@@ -261,6 +262,11 @@ final class ReconfigurablePart {
         @Override
         public List<String> warnings() {
             return change.warnings();
+        }
+
+        @Override
+        public List<KnownClient> lockedOut() {
+            return change.lockedOut();
         }
 
         /** If the part throws, it keeps its previous values. The exception is rethrown with secrets hidden. */

@@ -24,7 +24,10 @@ record StoresReload(EffectiveValues values, ListenerName listener, boolean isDry
             Predicate<String> isOfTls = key -> key.startsWith("ssl.") || key.startsWith(prefix + "ssl.");
             Settings file = values.file().providedAgain(isOfTls);
             Set<String> store = Set.of(prefix + SslConfigs.SSL_KEYSTORE_TYPE_CONFIG);
-            return new Outcome(ApiError.NONE, -1, values.replaceFile(file, store, isOfTls, isDryRun));
+            return new Outcome(
+                    ApiError.NONE,
+                    -1,
+                    values.replaceFile(file, store, isOfTls, isDryRun).report());
         } catch (InvalidSettingsException | ConfigException refused) {
             return ChangeReports.unrecorded(new ApiError(Errors.INVALID_CONFIG, refused.getMessage()));
         }

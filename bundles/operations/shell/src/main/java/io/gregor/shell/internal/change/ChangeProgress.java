@@ -58,6 +58,7 @@ public final class ChangeProgress {
 
     /** Adds the warnings of a change to a command's output. */
     public static Details warned(Details result, Outcome outcome) {
+        result.lockingOut(outcome.lockedOut());
         return outcome.warnings().isEmpty()
                 ? result
                 : result.withWarnings(outcome.warnings()).losing(outcome.losses());

@@ -20,6 +20,7 @@ import io.gregor.shell.internal.change.StepGroup;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.LateServices;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Address;
 import io.gregor.shell.internal.output.Details;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class ChangeSubmitter {
     private final NodeConfig fixed;
     private final ClusterAccess cluster;
     private final ListenerChanges listeners;
+    private final LockOutWarnings lockOuts;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ListenerConfig listenerConfig;
@@ -73,7 +75,11 @@ public final class ChangeSubmitter {
     /** Called by Declarative Services. */
     @Activate
     public ChangeSubmitter(
-            @Reference NodeConfig fixed, @Reference ClusterAccess cluster, @Reference ListenerChanges listeners) {
+            @Reference NodeConfig fixed,
+            @Reference ClusterAccess cluster,
+            @Reference ListenerChanges listeners,
+            @Reference LockOutWarnings lockOuts) {
+        this.lockOuts = lockOuts;
         this.listeners = listeners;
         this.fixed = fixed;
         this.cluster = cluster;
@@ -121,9 +127,12 @@ public final class ChangeSubmitter {
             StepPlan plan = StepPlan.of(proposal, current());
             if (plan.steps().size() > 1) {
                 Journal present = LateServices.require(journal, "the journal is not open");
-                return onAllBrokers(call, plan.steps().get(0).values(), proposal.values(), () -> new StepwiseChange(
-                                live(), changeProgress(call))
-                        .apply(plan, edit.preview(), present));
+                return onAllBrokers(
+                        call,
+                        proposal.scope(),
+                        plan.steps().get(0).values(),
+                        proposal.values(),
+                        () -> new StepwiseChange(live(), changeProgress(call)).apply(plan, edit.preview(), present));
             }
         }
         LiveConfig config = live();
@@ -136,12 +145,14 @@ public final class ChangeSubmitter {
         warnings.addAll(edit.lostPasswords());
         List<String> ofRegistry = confirmRegistry(call, proposal.values());
         warnings.addAll(ofRegistry);
-        Details result = onAllBrokers(call, proposal.values(), proposal.values(), () -> changeProgress(call)
-                .until(
-                        config.change(unlessOvertaken(proposal, edit)),
-                        proposal.isDryRun(),
-                        number -> edit.preview(),
-                        () -> effect.inKafkasKeys(edit.change()).verdict(config.current(), config.notApplied())));
+        Details result =
+                onAllBrokers(call, proposal.scope(), proposal.values(), proposal.values(), () -> changeProgress(call)
+                        .until(
+                                config.change(unlessOvertaken(proposal, edit)),
+                                proposal.isDryRun(),
+                                number -> edit.preview(),
+                                () -> effect.inKafkasKeys(edit.change())
+                                        .verdict(config.current(), config.notApplied())));
         return warnings.isEmpty() ? result : result.withWarnings(warnings).losing(ofRegistry);
     }
 
@@ -173,15 +184,22 @@ public final class ChangeSubmitter {
         return proposal;
     }
 
-    /** Makes a change. If it concerns a listener of the cluster, all brokers prepare its first step and confirm its last. */
+    /**
+     * Makes a change, and says whom it locks out. If it concerns a listener of the cluster, all brokers prepare its first step and
+     * confirm its last.
+     */
     private Details onAllBrokers(
             Invocation call,
+            LiveConfig.Scope scope,
             Map<String, @Nullable String> first,
             Map<String, @Nullable String> last,
             Supplier<Details> change) {
-        return last.keySet().stream().anyMatch(ListenerLayoutKeys::isOfCluster)
-                ? listeners.change(call, first, last, change)
-                : change.get();
+        if (last.keySet().stream().anyMatch(ListenerLayoutKeys::isOfCluster)) {
+            return lockOuts.addTo(listeners.change(call, first, last, change), call.caller());
+        }
+        return lockOuts.addTo(
+                scope == LiveConfig.Scope.CLUSTER ? listeners.changeDefaults(call, first, change) : change.get(),
+                call.caller());
     }
 
     /** Changes cluster defaults for a plugin's command. Its user must not have the node resolve a variable. */
@@ -224,7 +242,12 @@ public final class ChangeSubmitter {
         }
         List<String> ofRegistry = confirmRegistry(call, restored);
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
-        return onAllBrokers(call, restored, restored, () -> changeProgress(call)
+        LiveConfig.Scope scope = journal().stream()
+                .filter(one -> one.number() == number)
+                .map(JournalEntry::scope)
+                .findFirst()
+                .orElse(LiveConfig.Scope.NODE);
+        return onAllBrokers(call, scope, restored, restored, () -> changeProgress(call)
                         .until(
                                 config.undo(number, caller.user(), caller.source(), isDryRun),
                                 isDryRun,

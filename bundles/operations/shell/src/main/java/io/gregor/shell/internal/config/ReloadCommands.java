@@ -9,6 +9,7 @@ import io.gregor.shell.internal.command.Command;
 import io.gregor.shell.internal.command.CommandSet;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.ProgressWaiter;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Details;
 import java.time.Duration;
 import java.util.Set;
@@ -29,6 +30,7 @@ public final class ReloadCommands implements CommandSet {
 
     private final ConfigReload file;
     private final ChangeSubmitter changes;
+    private final LockOutWarnings lockOuts;
 
     /** The launcher's; an embedded node has none. */
     @Reference(
@@ -39,7 +41,9 @@ public final class ReloadCommands implements CommandSet {
 
     /** Called by Declarative Services. */
     @Activate
-    public ReloadCommands(@Reference ConfigReload file, @Reference ChangeSubmitter changes) {
+    public ReloadCommands(
+            @Reference ConfigReload file, @Reference ChangeSubmitter changes, @Reference LockOutWarnings lockOuts) {
+        this.lockOuts = lockOuts;
         this.file = file;
         this.changes = changes;
     }
@@ -65,6 +69,7 @@ public final class ReloadCommands implements CommandSet {
         }
         Details details = ChangeProgress.warned(describe(result, isDryRun), result.outcome())
                 .withWarnings(retention.ofReload(result.before(), result.after()));
+        lockOuts.addTo(details, call.caller());
         String report = waiter.until(result.outcome().after(), LATE);
         if (!report.isEmpty()) {
             details.printLines(report);

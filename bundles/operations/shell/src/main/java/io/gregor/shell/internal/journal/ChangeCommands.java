@@ -5,6 +5,7 @@ import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.command.Command;
 import io.gregor.shell.internal.command.CommandSet;
 import io.gregor.shell.internal.command.Invocation;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import org.osgi.service.component.annotations.Activate;
@@ -57,8 +58,9 @@ public final class ChangeCommands implements CommandSet {
             details = "A `-` means that no value was stored.",
             readOnly = true,
             console = Need.DESCRIBE_CONFIGS)
-    @JsonNames("change node what timeMs who source scope result ofSettings changes{key before after}")
+    @JsonNames("change node what timeMs who source scope result ofSettings changes{key before after} warnings")
     public Details show(Invocation call) {
-        return new HistoryText(journals.all(), History.visibleTo(call.caller())).details(call.word(0));
+        return new HistoryText(journals.all(), History.visibleTo(call.caller()))
+                .details(call.word(0), warnings -> LockOutWarnings.visible(warnings, call.caller()));
     }
 }

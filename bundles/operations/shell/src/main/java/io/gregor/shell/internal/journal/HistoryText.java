@@ -1,7 +1,9 @@
 package io.gregor.shell.internal.journal;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.shared.login.LockOutText;
 import io.gregor.shell.internal.change.JournalText;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
@@ -17,6 +19,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Formats a history for one user. Owned by the thread that runs the command. */
@@ -34,7 +37,7 @@ public record HistoryText(History history, Predicate<JournalEntry> isVisible) {
             ClusterChange change = history.changes().get(i);
             Line line = new Line(change, Objects.requireNonNull(wholes.get(change)));
             if (isWanted.test(line)) {
-                add(table, line, line.entry().who(), line.entry().result(), line.keys());
+                add(table, line, line.entry().who(), line.entry().result() + warned(line.entry()), line.keys());
             }
         }
         return table;
@@ -66,10 +69,22 @@ public record HistoryText(History history, Predicate<JournalEntry> isVisible) {
     /** Returns the result with the ids that hold on this node, in place of the numbers of the node that has the entry. */
     private static String result(Action action) {
         String result = action.entry().result().replaceAll("; (takes back|taken back by) \\d+", "");
-        return shortened(result, LONGEST_RESULT - 40)
+        return shortened(result + warned(action.entry()), LONGEST_RESULT - 40)
                 + otherEnds(action)
                 + action.undoneBy().map(id -> "; taken back by " + id).orElse("")
                 + (stepsOf(action).isEmpty() ? "" : "; steps=" + stepsOf(action).size());
+    }
+
+    /** Returns the causes for which a change has locked clients out, as the end of its result. */
+    private static String warned(JournalEntry entry) {
+        return lockOuts(entry).stream()
+                .filter(line -> !LockOutText.namesClient(line))
+                .map(line -> "; " + LockOutText.line(line))
+                .collect(Collectors.joining());
+    }
+
+    private static List<String> lockOuts(JournalEntry entry) {
+        return entry.context().note(EntryContext.LOCKED_OUT).lines().toList();
     }
 
     /** Returns what its line folds: the commands of a file, or its own changes if it has several. */
@@ -92,7 +107,7 @@ public record HistoryText(History history, Predicate<JournalEntry> isVisible) {
     }
 
     /** Shows one change, and the steps of its action. */
-    public Details details(String id) {
+    public Details details(String id, UnaryOperator<List<String>> visibleWarnings) {
         History.Found found = history.find(id);
         JournalEntry entry = found.entry().entry();
         if (!isVisible.test(entry) || !found.action().isVisible(isVisible)) {
@@ -112,7 +127,8 @@ public record HistoryText(History history, Predicate<JournalEntry> isVisible) {
                 .add("result", "result", entry.result())
                 .printLines("\n" + changes.text())
                 .with("ofSettings", entry.isOfSettings())
-                .with("changes", changes);
+                .with("changes", changes)
+                .withWarnings(visibleWarnings.apply(lockOuts(entry)));
         if (!stepsOf(found.action()).isEmpty()
                 && found.change().equals(found.action().head())) {
             Table steps = new Table("STEP", "WHEN", "WHAT", "RESULT");

@@ -9,6 +9,7 @@ import io.gregor.shell.internal.command.Command;
 import io.gregor.shell.internal.command.CommandSet;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.config.ListenerChanges;
+import io.gregor.shell.internal.login.LoginCommands;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.DurationText;
@@ -25,10 +26,15 @@ import org.osgi.service.component.annotations.Reference;
 public final class CertificateCommands implements CommandSet {
     private final CertificateReload certificates;
     private final ListenerCluster cluster;
+    private final LoginCommands clients;
 
     /** Called by Declarative Services. */
     @Activate
-    public CertificateCommands(@Reference CertificateReload certificates, @Reference ListenerCluster cluster) {
+    public CertificateCommands(
+            @Reference CertificateReload certificates,
+            @Reference ListenerCluster cluster,
+            @Reference LoginCommands clients) {
+        this.clients = clients;
         this.certificates = certificates;
         this.cluster = cluster;
     }
@@ -36,16 +42,25 @@ public final class CertificateCommands implements CommandSet {
     @Command(
             name = "certificate:list",
             help = "lists the certificates that the listeners use for new TLS connections, and when they expire",
-            arguments = Table.FILTERS,
+            arguments = {
+                Table.FILTERS,
+                "[--clients]: lists those of the clients of all nodes instead, soonest expiry first"
+            },
             example = "certificate:list store=key",
             details =
                     """
                     The alias `key[1]` means the second certificate in the chain of the entry `key`. If a store has
                     changed but the node does not use the new version, `problem` gives the reason.""",
             readOnly = true,
-            console = Need.DESCRIBE)
-    @JsonNames("listener store alias subject issuer serial untilMs leftMs source readMs problem")
-    public Table list(List<String> filters) {
+            console = Need.DESCRIBE,
+            httpOptions = "--clients")
+    @JsonNames(
+            "listener store alias subject issuer serial untilMs leftMs source readMs problem clientId address seenMs")
+    public Table list(Invocation call) {
+        return call.has("--clients") ? clients.certificates(call.from(0)) : list(call.from(0));
+    }
+
+    Table list(List<String> filters) {
         Table table = new Table(
                 "LISTENER",
                 "STORE",

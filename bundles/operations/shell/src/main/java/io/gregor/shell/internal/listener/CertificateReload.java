@@ -8,6 +8,7 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.LateServices;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Details;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
@@ -44,21 +46,50 @@ public final class CertificateReload {
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable TransportView transport;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LockOutWarnings lockOuts;
+
     /** Reloads them on this node, and returns the output for the user. */
     public Details onNode(String listener, Caller caller) {
-        return output(List.of(reload(listener, caller)), warnings(listener));
-    }
-
-    private String reload(String listener, Caller caller) {
         refuseWaiting(listener, "");
         Certificates holder = holder(listener);
-        if (!isProvided(listener)) {
-            return holder.reload(listener, caller.user());
-        }
         String before = serials(listener);
-        readAgain(listener, false);
-        record(listener, caller, before, serials(listener), Map.of());
-        return holder.reload(listener, null);
+        boolean isProvided = isProvided(listener);
+        if (isProvided) {
+            readAgain(listener, false);
+        }
+        String result = holder.reload(listener, isProvided ? null : caller.user());
+        List<String> lockedOut = lockedOut(listener, false);
+        if (isProvided) {
+            record(listener, caller, before, serials(listener), Map.of(), lockedOut);
+        } else if (!lockedOut.isEmpty()) {
+            noteInLast(listener, lockedOut);
+        }
+        return output(
+                List.of(result),
+                Stream.concat(warnings(listener).stream(), LockOutWarnings.visible(lockedOut, caller).stream())
+                        .toList());
+    }
+
+    /** Names all whom the listener locks out now, because the node may have loaded the files by itself before the command. */
+    private List<String> lockedOut(String listener, boolean isOfCluster) {
+        return Optional.ofNullable(lockOuts)
+                .map(known -> known.ofListener(listener, isOfCluster))
+                .orElse(List.of());
+    }
+
+    /** Adds the warnings to the entry that the holder of the stores has just made. */
+    private void noteInLast(String listener, List<String> lockedOut) {
+        Stream.ofNullable(live)
+                .flatMap(config -> config.settledJournal().join().stream())
+                .filter(entry -> entry.after().containsKey(subject(listener)))
+                .findFirst()
+                .ifPresent(entry -> Optional.ofNullable(journal)
+                        .ifPresent(open -> open.annotate(entry.number(), LockOutWarnings.notes(lockedOut))));
+    }
+
+    private static String subject(String listener) {
+        return "certificates " + listener;
     }
 
     /** Reloads them on all brokers, once each has shown that it can read them. The output has a line for each. */
@@ -74,7 +105,9 @@ public final class CertificateReload {
             serials.put(id, reloaded.serials());
             reloaded.warnings().forEach(line -> warnings.add("broker=" + id + ": " + line));
         });
-        record(listener, caller, Replies.byBroker(before), Replies.byBroker(serials), after.failures());
+        List<String> lockedOut = lockedOut(listener, true);
+        warnings.addAll(LockOutWarnings.visible(lockedOut, caller));
+        record(listener, caller, Replies.byBroker(before), Replies.byBroker(serials), after.failures(), lockedOut);
         if (!after.failures().isEmpty()) {
             throw new IllegalArgumentException("only brokers=" + after.values().keySet() + " have reloaded listener="
                     + listener + ", run the command again: " + Replies.byBroker(after.failures()));
@@ -185,8 +218,14 @@ public final class CertificateReload {
                 .collect(Collectors.joining(" "));
     }
 
-    private void record(String listener, Caller caller, String before, String after, Map<Integer, String> failures) {
-        String subject = "certificates " + listener;
+    private void record(
+            String listener,
+            Caller caller,
+            String before,
+            String after,
+            Map<Integer, String> failures,
+            List<String> lockedOut) {
+        String subject = subject(listener);
         Optional.ofNullable(journal)
                 .ifPresent(present -> present.add(
                         caller.user(),
@@ -194,6 +233,7 @@ public final class CertificateReload {
                         Map.of(subject, before),
                         Map.of(subject, after),
                         failures.isEmpty() ? Journal.State.APPLIED : Journal.State.OTHER,
-                        failures.isEmpty() ? "applied" : "failed: " + Replies.byBroker(failures)));
+                        failures.isEmpty() ? "applied" : "failed: " + Replies.byBroker(failures),
+                        LockOutWarnings.notes(lockedOut)));
     }
 }

@@ -7,7 +7,6 @@ import io.gregor.internal.node.Role;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.payload.JsonPayload;
-import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -16,10 +15,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -93,11 +90,25 @@ public final class ListenerBrokers {
                 .ofAll();
     }
 
-    /** Returns the clients of a listener on all brokers. */
-    public ListenerClients clients(String listener) {
-        return ListenerClients.sum(ask(new ListenerCall(ListenerCall.Step.CLIENTS, listener), ListenerClients.class)
-                .ofAll()
-                .values());
+    /**
+     * Has the other brokers try cluster defaults that this one alone decides on, and then makes the change. Its output has the clients
+     * that they would lock out.
+     */
+    public Details changeDefaults(Map<String, @Nullable String> values, Supplier<Details> change) {
+        String id = Uuid.randomUuid().toString();
+        Replies<ListenerCall.Planned> plans = call(
+                ids,
+                new ListenerCall(ListenerCall.Step.PREPARE, id, values),
+                ListenerCall.Planned.class,
+                LIST_LIMIT,
+                "");
+        BrokerFindings findings = new BrokerFindings();
+        List<Integer> prepared = List.copyOf(plans.values().keySet());
+        call(prepared, new ListenerCall(ListenerCall.Step.RELEASE, id), ListenerCall.Released.class, CALL_LIMIT, "")
+                .values()
+                .forEach(findings::add);
+        plans.failures().keySet().forEach(findings::addSilent);
+        return findings.withLockOuts(change.get(), values);
     }
 
     /**
@@ -119,13 +130,9 @@ public final class ListenerBrokers {
         call(lowest, new ListenerCall(ListenerCall.Step.TAKE_TURN, command), String.class, CALL_LIMIT, "")
                 .ofAll();
         try {
-            Set<String> doubts = new LinkedHashSet<>();
-            Set<String> losses = new LinkedHashSet<>();
-            boolean isBetweenBrokers = prepare(command, first, doubts, losses);
-            Details result = store.get();
-            result.warnings().forEach(doubts::remove); // this broker has prepared the change twice
-            losses.retainAll(doubts);
-            result.withWarnings(List.copyOf(doubts)).losing(List.copyOf(losses));
+            BrokerFindings findings = new BrokerFindings();
+            boolean isBetweenBrokers = prepare(command, first, findings);
+            Details result = findings.withLockOuts(findings.withWarnings(store.get()), values);
             if (isBetweenBrokers && !isDryRun) {
                 // These calls may still use the earlier settings. Only the next ones show whether a broker is cut off.
                 confirm(values);
@@ -139,8 +146,8 @@ public final class ListenerBrokers {
         }
     }
 
-    /** Adds the brokers' warnings and losses, and returns whether the change concerns the listener over which they reach each other. */
-    private boolean prepare(String id, Map<String, @Nullable String> values, Set<String> warnings, Set<String> losses) {
+    /** Collects the brokers' findings, and returns whether the change concerns the listener over which they reach each other. */
+    private boolean prepare(String id, Map<String, @Nullable String> values, BrokerFindings findings) {
         try {
             SortedMap<Integer, ListenerCall.Planned> plans = ask(
                             new ListenerCall(ListenerCall.Step.PREPARE, id, values), ListenerCall.Planned.class)
@@ -150,11 +157,7 @@ public final class ListenerBrokers {
         } finally {
             ask(new ListenerCall(ListenerCall.Step.RELEASE, id), ListenerCall.Released.class)
                     .values()
-                    .forEach((broker, released) -> {
-                        released.warnings().forEach(line -> warnings.add(Printable.of(line)));
-                        Objects.requireNonNullElse(released.losses(), List.<String>of())
-                                .forEach(line -> losses.add(Printable.of(line)));
-                    });
+                    .forEach(findings::add);
         }
     }
 

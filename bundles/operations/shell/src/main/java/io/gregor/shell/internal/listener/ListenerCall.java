@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.listener;
 
+import io.gregor.internal.login.KnownClient;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ public record ListenerCall(Step step, String subject, Map<String, @Nullable Stri
     public enum Step {
         /** Returns a {@link BrokerReport}. */
         REPORT,
-        /** Returns the {@link ListenerClients} of a listener. */
+        /** Returns the {@link ListenerClients} of a listener. Only release 0.4 asks for them. */
         CLIENTS,
         /** Waits for the command's turn; see {@link ChangeTurns}. */
         TAKE_TURN,
@@ -50,8 +51,10 @@ public record ListenerCall(Step step, String subject, Map<String, @Nullable Stri
      * The warnings of a broker's preparation.
      *
      * @param losses those that say which protection the change lifts; null from a broker of release 0.4
+     * @param lockedOut null from such a broker too
      */
-    public record Released(List<String> warnings, @Nullable List<String> losses) {}
+    public record Released(
+            List<String> warnings, @Nullable List<String> losses, @Nullable List<KnownClient> lockedOut) {}
 
     /** The certificates that a broker presents after a reload, and what is wrong with them. */
     public record Reloaded(String serials, List<String> warnings) {}

@@ -164,16 +164,7 @@ public final class ListenerCommands implements CommandSet {
         ConfigEdit edit = isOfCluster
                 ? ofCluster(call).remove(call.has("--skip"))
                 : ofNode(call).remove();
-        Details result = apply(call, edit);
-        if (call.has("--dry-run")) {
-            String name = call.word(0).toUpperCase(Locale.ROOT);
-            ListenerClients clients = isOfCluster
-                    ? cluster.brokers(call).clients(name)
-                    : ListenerClients.of(
-                            name, transports.stream().flatMap(one -> one.getValue().connections().stream()));
-            result.withWarnings(clients.warnings(name, call.caller()));
-        }
-        return result;
+        return apply(call, edit);
     }
 
     @Command(

@@ -158,12 +158,12 @@ public final class ListenerOperation implements PeerOperation {
     private ListenerCall.Released release(String id) {
         Rehearsal rehearsal = rehearsals.get(id);
         if (rehearsal == null) {
-            return new ListenerCall.Released(List.of(), List.of());
+            return new ListenerCall.Released(List.of(), List.of(), List.of());
         }
         rehearsal.release().complete(ApiError.NONE);
         await(rehearsal.outcome());
         Outcome outcome = rehearsal.outcome().join();
-        return new ListenerCall.Released(outcome.warnings(), outcome.losses());
+        return new ListenerCall.Released(outcome.warnings(), outcome.losses(), outcome.lockedOut());
     }
 
     private BrokerReport confirm(Map<String, @Nullable String> values) {

@@ -1,5 +1,7 @@
 package io.gregor.shell.internal.output;
 
+import io.gregor.internal.login.KnownClient;
+import io.gregor.shared.login.LockOutText;
 import io.gregor.shared.text.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ public final class Details implements Output {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
+    private final List<KnownClient> lockedOut = new ArrayList<>();
     private final int labelWidth;
     private int status;
 
@@ -78,7 +81,7 @@ public final class Details implements Output {
 
     /** Adds a line for each warning to the text, and {@code warnings} to JSON, where the console looks for them. */
     public Details withWarnings(List<String> warnings) {
-        warnings.forEach(warning -> print("warning: " + warning));
+        warnings.forEach(warning -> print(LockOutText.line(warning)));
         this.warnings.addAll(warnings);
         return with("warnings", this.warnings);
     }
@@ -95,6 +98,16 @@ public final class Details implements Output {
 
     public List<String> losses() {
         return List.copyOf(losses);
+    }
+
+    /** Collects the clients that the change locks out. It prints nothing, because those of all brokers are counted together. */
+    public Details lockingOut(List<KnownClient> clients) {
+        lockedOut.addAll(clients);
+        return this;
+    }
+
+    public List<KnownClient> lockedOut() {
+        return List.copyOf(lockedOut);
     }
 
     /** Adds {@link #notes}. */

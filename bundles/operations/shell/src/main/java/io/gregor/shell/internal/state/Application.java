@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.state;
 
+import io.gregor.shared.login.LockOutText;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.output.Details;
@@ -128,7 +129,7 @@ final class Application {
             hasBegun = true;
             try {
                 Outcome outcome = runner.run(step, false);
-                outcome.warnings().forEach(line -> report("warning: " + line));
+                outcome.warnings().forEach(line -> report(LockOutText.line(line)));
                 if (runner.isElsewhere(step) && outcome.change() != null) {
                     changesElsewhere.add(outcome.change() + "@" + step.node());
                 }

@@ -4,6 +4,7 @@ import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.DeclaredCommand;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.Syntax;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.io.PrintStream;
@@ -37,6 +38,11 @@ record Outcome(List<String> warnings, List<String> losses, @Nullable Long change
         } catch (Exception failed) {
             throw new IllegalArgumentException(failed.toString(), failed);
         }
+    }
+
+    /** Leaves out the clients that the user may not see. The node that has run the command does not know that right. */
+    Outcome visibleTo(Caller user) {
+        return new Outcome(LockOutWarnings.visible(warnings, user), losses, change);
     }
 
     /** A plugin's command has its warnings in a table. */

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.state;
 
+import io.gregor.shared.login.LockOutText;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.StatusException;
@@ -54,7 +55,7 @@ record Review(Plan plan, List<StepRunner.Checked> steps) {
     /** A step's command, and a comment for each thing that is known of it. */
     static List<String> lines(StepRunner.Checked one) {
         List<String> lines = new ArrayList<>(List.of(one.step().line()));
-        one.warnings().forEach(line -> lines.add("  # warning: " + line));
+        one.warnings().forEach(line -> lines.add("  # " + LockOutText.line(line)));
         one.losses().forEach(line -> lines.add("  # needs --yes: " + line));
         if (!one.refusal().isEmpty()) {
             lines.add((one.isRefused() ? "  # refused: " : "  # refused unless an earlier command helps: ")

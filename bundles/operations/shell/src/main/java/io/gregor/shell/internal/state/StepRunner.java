@@ -81,7 +81,7 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
         // The user has been asked about all steps at once.
         Caller caller = new Caller(user.user(), user.source(), user.rights(), user.check(), user.directory(), null);
         Supplier<Outcome> run = () -> isElsewhere(step)
-                ? nodes.runOn(step.node(), caller, name, words)
+                ? nodes.runOn(step.node(), caller, name, words).visibleTo(user)
                 : Outcome.ofRun(command, words, caller, isDryRun ? Invocation.nowhere() : call.console());
         Invoker route = user.rights();
         return route == null ? run.get() : route.throughRoute(command.spec(), words, run);

@@ -15,6 +15,7 @@ import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.config.CheckedChanges;
 import io.gregor.shell.internal.journal.EntryKind;
 import io.gregor.shell.internal.journal.Journals;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Json;
 import io.gregor.shell.internal.output.StatusException;
@@ -134,16 +135,17 @@ public final class RemoteUndo implements PeerOperation {
         if (reply.status() != 0) {
             throw new StatusException(reply.status(), reply.text());
         }
-        return details(reply).with("node", node);
+        return details(reply, caller).with("node", node);
     }
 
-    private static Details details(Reply reply) {
-        Details details = new Details().printLines(reply.text().replaceAll("(?m)\n^warning: .*", ""));
+    private static Details details(Reply reply, Caller caller) {
+        Details details = new Details().printLines(reply.text().replaceAll("(?m)\n^warning: .*(\n  .*)*", ""));
         Map<?, ?> values = JsonPayload.read(Utils.utf8(reply.json()), Map.class);
         values.forEach((name, value) -> details.with(String.valueOf(name), value));
         return details.withWarnings(
                 values.get("warnings") instanceof List<?> all
-                        ? all.stream().map(String::valueOf).toList()
+                        ? LockOutWarnings.visible(
+                                all.stream().map(String::valueOf).toList(), caller)
                         : List.of());
     }
 

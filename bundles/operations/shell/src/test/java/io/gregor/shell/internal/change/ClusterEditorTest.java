@@ -85,7 +85,7 @@ class ClusterEditorTest {
         AclChanges acls =
                 bound(new AclChanges(cluster, editor, node), "authorizations", List.of(cluster.authorization()));
         QuotaChanges quotas = new QuotaChanges(cluster, editor);
-        ChangeSubmitter settings = bound(new ChangeSubmitter(node, null, null), "live", new FakeLiveConfig(node));
+        ChangeSubmitter settings = bound(new ChangeSubmitter(node, null, null, null), "live", new FakeLiveConfig(node));
         TopicChanges topics = new TopicChanges(cluster, settings, editor, node);
         TopicDeletions deletions = new TopicDeletions(
                 cluster, node, editor, bound(new TopicRestrictions(NO_GUARDS), "live", new FakeLiveConfig(node)));

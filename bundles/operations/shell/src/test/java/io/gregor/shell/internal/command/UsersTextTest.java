@@ -44,7 +44,10 @@ class UsersTextTest {
         History history = History.of(List.of(new Answer<>(
                 new ClusterNode(1, Set.of(), true, true, false), Optional.of(List.of(entry)), Optional.empty())));
 
-        assertThat(new HistoryText(history, any -> true).details("1").text().lines())
+        assertThat(new HistoryText(history, any -> true)
+                        .details("1", all -> all)
+                        .text()
+                        .lines())
                 .hasSize(10)
                 .contains("who     " + ESCAPED, "result  " + ESCAPED, ESCAPED + "  -       " + ESCAPED);
     }

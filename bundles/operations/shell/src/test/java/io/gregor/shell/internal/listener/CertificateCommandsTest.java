@@ -25,7 +25,7 @@ class CertificateCommandsTest {
     }
 
     private final CertificateReload certificates = new CertificateReload();
-    private final CertificateCommands commands = new CertificateCommands(certificates, new ListenerCluster());
+    private final CertificateCommands commands = new CertificateCommands(certificates, new ListenerCluster(), null);
 
     @Test
     void showsHowLongCertificatesLast() {

@@ -41,7 +41,8 @@ class ListenerBrokersTest implements Peers {
                     case REPORT, CONFIRM -> new BrokerReport(List.of(), ownListeners, ownKeys, Map.of());
                     case PREPARE -> new ListenerCall.Planned(Map.of(), null);
                     case RELEASE ->
-                        new ListenerCall.Released(isInDoubt ? List.of("doubt of " + nodeId) : List.of(), null);
+                        new ListenerCall.Released(
+                                isInDoubt ? List.of("doubt of " + nodeId) : List.of(), null, List.of());
                     default -> "";
                 };
         return CompletableFuture.completedFuture(JsonPayload.write(reply));

@@ -56,8 +56,8 @@ class ClusterTextTest {
                 History.of(List.of(journal(1), failed(2, Role.BROKER, Kind.UNREACHABLE))), entry -> true);
 
         assertThat(text.actions(List.of("door=admin")).text()).endsWith("(none)\n\nnot listed: node 2: why");
-        assertThatThrownBy(() -> text.details("1@2")).hasMessageStartingWith("node 2: why; wait for it");
-        assertThatThrownBy(() -> text.details("1@3")).hasMessage("no node=3, node:list shows them");
+        assertThatThrownBy(() -> text.details("1@2", all -> all)).hasMessageStartingWith("node 2: why; wait for it");
+        assertThatThrownBy(() -> text.details("1@3", all -> all)).hasMessage("no node=3, node:list shows them");
     }
 
     @Test

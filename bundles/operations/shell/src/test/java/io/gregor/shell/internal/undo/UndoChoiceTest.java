@@ -137,7 +137,8 @@ class UndoChoiceTest {
         assertThat(lines()).hasSize(2).startsWith("demoted broker 2");
         assertThat(lines("door=plugin")).hasSize(2);
         assertThat(text().steps(List.of()).texts("CHANGE")).hasSize(5);
-        assertThat(text().details("2").text()).contains("who     jane", "set leader.replication.throttled.rate=1");
+        assertThat(text().details("2", all -> all).text())
+                .contains("who     jane", "set leader.replication.throttled.rate=1");
         assertThat(chosen()).isEqualTo("2");
     }
 
@@ -212,7 +213,7 @@ class UndoChoiceTest {
 
         journals.subject(1, "file", "a", null, "1", State.APPLIED, "applied");
         assertThatThrownBy(this::chosen).hasMessageNotContaining("User:ann");
-        assertThatThrownBy(() -> text().details("1")).hasMessage("no change=1, change:list shows them");
+        assertThatThrownBy(() -> text().details("1", all -> all)).hasMessage("no change=1, change:list shows them");
 
         journals.subject(1, "admin", "topic/pay/filter.a.key", null, "1", State.APPLIED, "applied");
         journals.setting(1, "shell", Scope.CLUSTER, "balance.order");

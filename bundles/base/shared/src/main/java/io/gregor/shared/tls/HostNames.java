@@ -1,4 +1,4 @@
-package io.gregor.transport.internal.security;
+package io.gregor.shared.tls;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares a host with the names in a certificate. It takes all that the JDK takes, so a mismatch is certain. Immutable. */
-final class HostNames {
+public final class HostNames {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
     private static final Pattern ADDRESS = Pattern.compile("[\\d.]++|[^:]*+:.*");
@@ -19,7 +19,8 @@ final class HostNames {
 
     private HostNames() {}
 
-    static boolean fit(X509Certificate certificate, String host) {
+    /** Whether a client that verifies host names accepts the certificate at this host. */
+    public static boolean fit(X509Certificate certificate, String host) {
         try {
             if (ADDRESS.matcher(host).matches()) {
                 InetAddress address = InetAddress.getByName(host);
@@ -35,6 +36,14 @@ final class HostNames {
         } catch (CertificateParsingException | UnknownHostException unreadable) {
             return true;
         }
+    }
+
+    /** Returns the hosts of the certificate that a client need not name in its greeting: addresses, and names without a dot. */
+    public static List<String> unannounced(X509Certificate certificate) throws CertificateParsingException {
+        return Stream.concat(
+                        alternatives(certificate, IP_ADDRESS).stream(),
+                        alternatives(certificate, DNS_NAME).stream().filter(name -> !name.contains(".")))
+                .toList();
     }
 
     private static List<String> alternatives(X509Certificate certificate, int type) throws CertificateParsingException {

@@ -1,0 +1,55 @@
+package io.gregor.transport.internal.login;
+
+import io.gregor.internal.login.LockOut;
+import io.gregor.internal.login.Login;
+import io.gregor.internal.login.LoginJudge;
+import io.gregor.transport.internal.security.ListenerChannels;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A listener with its present or its proposed settings. This is the one place that answers whether a client would get in.
+ * Immutable.
+ *
+ * @param layer judges the channel layer's part; null if that cannot, as a plugin's cannot
+ */
+public record Entrance(int port, ListenerChannels channels, @Nullable LoginJudge layer) implements LoginJudge {
+    /** The judgement of a listener that does not exist. */
+    public static final LoginJudge REMOVED = (login, nowMs) -> LockOut.certain("the listener is removed");
+
+    /** The judgement of a listener that waits. The status has a line of its own for that. */
+    public static final LoginJudge UNKNOWN = (login, nowMs) -> Optional.empty();
+
+    public static Entrance of(int port, ListenerChannels channels) {
+        return new Entrance(port, channels, channels.layer().part() instanceof LoginJudge own ? own : null);
+    }
+
+    /** Returns the same listener with other stores. */
+    public Entrance with(LoginJudge stores) {
+        return new Entrance(port, channels, stores);
+    }
+
+    @Override
+    public Optional<LockOut> judge(Login login, long nowMs) {
+        String protocol = channels.security().protocol().name;
+        if (!LoginReader.plugins(channels).equals(login.plugins())) {
+            return LockOut.possible("it has another channel layer or authenticator");
+        }
+        if (!protocol.equals(login.protocol())) {
+            return LockOut.certain("it needs " + protocol + " instead of " + login.protocol());
+        }
+        return LockOut.worst(List.of(
+                layer == null ? Optional.empty() : layer.judge(login, nowMs),
+                channels.authenticator().part() instanceof LoginJudge own ? own.judge(login, nowMs) : Optional.empty(),
+                port == login.port()
+                        ? Optional.empty()
+                        : LockOut.possible(
+                                "it has left port " + login.port() + ", which may be among the bootstrap servers")));
+    }
+
+    @Override
+    public boolean distrustsItself() {
+        return layer != null && layer.distrustsItself();
+    }
+}
