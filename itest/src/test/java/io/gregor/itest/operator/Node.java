@@ -31,6 +31,7 @@ final class Node {
     private final Script script;
     private Layers layers = Layers.ofFile(Map.of());
     private boolean isUp;
+    private boolean wasKilled;
     private NodeJmx jmx;
 
     Node(int id, int port, Path home, Script script) {
@@ -70,6 +71,11 @@ final class Node {
         return isUp;
     }
 
+    /** Whether its last run has ended without a shutdown. */
+    boolean wasKilled() {
+        return wasKilled;
+    }
+
     void format() {
         script.add("gregor format -t %s -c %s --home %s".formatted(Cluster.ID, file(), this));
         process.format(GREGOR, file(), Cluster.ID, List.of());
@@ -88,6 +94,7 @@ final class Node {
     }
 
     void stop() {
+        wasKilled = false;
         end("kill", process::terminate);
         assertThat(process.process().exitValue())
                 .as("the exit status of %s", this)
@@ -95,6 +102,7 @@ final class Node {
     }
 
     void kill() {
+        wasKilled = true;
         end("kill -9", process::kill);
     }
 

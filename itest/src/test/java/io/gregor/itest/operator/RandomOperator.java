@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ final class RandomOperator implements AutoCloseable {
     private final FileEdits files;
     private final List<Subject> subjects = new ArrayList<>();
     private final Map<String, Integer> kinds = new TreeMap<>();
+    private Entrances entrances;
 
     RandomOperator(Path directory, int nodes, long seed, boolean hasPlugins, int maskPercent, int filePercent) {
         this.filePercent = filePercent;
@@ -56,6 +58,18 @@ final class RandomOperator implements AutoCloseable {
         if (hasPlugins) {
             subjects.add(new ServedPlugins(plugins));
         }
+    }
+
+    /**
+     * Returns an operator who changes how clients get in, and restarts nodes. The model of the other subjects knows neither
+     * SASL nor client certificates, so their steps are left out.
+     */
+    static RandomOperator withClients(Path directory, int nodes, long seed) {
+        RandomOperator operator = new RandomOperator(directory, nodes, seed, false, 0, 0);
+        operator.entrances = new Entrances(operator.site, directory);
+        operator.subjects.removeIf(subject -> !(subject instanceof Processes));
+        operator.subjects.add(operator.entrances);
+        return operator;
     }
 
     /** Starts the nodes and takes the steps. A failure has all commands so far, and the options that repeat them. */
@@ -109,6 +123,9 @@ final class RandomOperator implements AutoCloseable {
         if (maskPercent > 0) {
             masks.prepare();
         }
+        if (entrances != null) {
+            entrances.prepare();
+        }
     }
 
     /** Draws until a step does something. */
@@ -149,12 +166,13 @@ final class RandomOperator implements AutoCloseable {
 
                 step=%d has failed: %s
 
-                repeat it with: .ci/test RandomOperatorIT -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d
+                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d
                 """
                 .formatted(
                         site.script().text(),
                         step,
                         cause.getMessage(),
+                        entrances == null ? "theNodes" : "whoeverFails",
                         site.nodes().size(),
                         seed,
                         step,
@@ -165,6 +183,7 @@ final class RandomOperator implements AutoCloseable {
 
     @Override
     public void close() {
+        Optional.ofNullable(entrances).ifPresent(Entrances::close);
         masks.close();
         site.close();
         machines.close();

@@ -47,6 +47,14 @@ class RandomOperatorIT {
     }
 
     @Test
+    void whoeverFailsToGetInWasNamed(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+        try (RandomOperator operator = RandomOperator.withClients(
+                directory, Integer.getInteger("gregor.operator.nodes", 3), Long.getLong("gregor.operator.seed", 1))) {
+            operator.work(Integer.getInteger("gregor.operator.steps", 50));
+        }
+    }
+
+    @Test
     @LongRun(property = LongRun.VARIANTS)
     void oneNodeWithoutPluginsAgreesToo(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
         theNodesAgreeWithTheModelAfterEachStep(1, 1, 50, false, 0, 0, directory);

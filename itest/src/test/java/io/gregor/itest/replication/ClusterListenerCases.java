@@ -73,7 +73,7 @@ public class ClusterListenerCases {
             try (RawClient client = external.connect(moved + 3)) {
                 assertServed(client);
                 assertThat(external.run(1, external.remove() + " --dry-run"))
-                        .contains("still used by client=" + RawClient.CLIENT_ID + " principal=User:alice")
+                        .contains("because the listener is removed", "User:alice  client=" + RawClient.CLIENT_ID)
                         .doesNotContain("change:undo cannot");
                 assertServed(client);
             }

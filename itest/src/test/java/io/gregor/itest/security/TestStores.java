@@ -103,7 +103,8 @@ public final class TestStores {
         return write(file, bytes.toByteArray());
     }
 
-    static Path write(Path file, String text) {
+    /** Writes a text, replacing an existing file atomically. */
+    public static Path write(Path file, String text) {
         return write(file, text.getBytes(StandardCharsets.US_ASCII));
     }
 
