@@ -24,6 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.RequestContext;
 
 /**
  * The newest committed records of a topic, on which a command tries a rule before it stores it. The node's own user gets
@@ -35,6 +36,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record RecentRecords(List<ConsumerRecord<byte[], byte[]>> all, Optional<String> caveat, List<Long> ends) {
     private static final int MAX_RECORDS = 1_000;
+    private static final int FAR_OFFSETS = 100_000;
     private static final int MAX_PARTITIONS = 50;
     private static final long MAX_BYTES = 16 << 20;
     private static final long STEP_MS = 2_000;
@@ -47,12 +49,26 @@ public record RecentRecords(List<ConsumerRecord<byte[], byte[]>> all, Optional<S
     /** Reads them. It blocks for four seconds at most. */
     public static RecentRecords of(CommandCall call, ClusterMetadata.Topic topic, Topics topics)
             throws InterruptedException {
-        Reader reader = new Reader(call, topic.name(), topics);
+        return read(call.context(), topic, topics, MAX_RECORDS);
+    }
+
+    /**
+     * Reads them as they are stored, for the plugin itself. If the last offsets are all gaps, as dead letters leave them, it
+     * looks further back. It blocks for eight seconds at most.
+     */
+    public static RecentRecords stored(ClusterMetadata.Topic topic, Topics topics) throws InterruptedException {
+        RecentRecords near = read(Optional.empty(), topic, topics, MAX_RECORDS);
+        return near.all().isEmpty() ? read(Optional.empty(), topic, topics, FAR_OFFSETS) : near;
+    }
+
+    private static RecentRecords read(
+            Optional<RequestContext> caller, ClusterMetadata.Topic topic, Topics topics, int offsets)
+            throws InterruptedException {
+        Reader reader = new Reader(caller, topic.name(), topics);
         try {
             boolean hasAllEnds = reader.findEnds(topic.partitions().size());
-            boolean isWhole = reader.readUpToEnds() && hasAllEnds;
-            boolean isFiltered = call.context()
-                    .filter(user -> topics.isFilteredOnRead(user, topic.name()))
+            boolean isWhole = reader.readUpToEnds(offsets) && hasAllEnds;
+            boolean isFiltered = caller.filter(user -> topics.isFilteredOnRead(user, topic.name()))
                     .isPresent();
             String caveat = isFiltered
                     ? "the rule was tried on the records as filters show them to you"
@@ -76,15 +92,16 @@ public record RecentRecords(List<ConsumerRecord<byte[], byte[]>> all, Optional<S
 
     /** Shared: the command's thread waits while a thread of the node delivers. */
     private static final class Reader {
-        private final CommandCall call;
+        private final Optional<RequestContext> caller;
         private final String topic;
         private final Topics topics;
         private final Map<Integer, Long> ends = new ConcurrentHashMap<>();
         private final Queue<ConsumerRecord<byte[], byte[]>> records = new ConcurrentLinkedQueue<>();
         private final AtomicLong bytes = new AtomicLong();
+        private final AtomicLong taken = new AtomicLong();
 
-        Reader(CommandCall call, String topic, Topics topics) {
-            this.call = call;
+        Reader(Optional<RequestContext> caller, String topic, Topics topics) {
+            this.caller = caller;
             this.topic = topic;
             this.topics = topics;
         }
@@ -96,7 +113,7 @@ public record RecentRecords(List<ConsumerRecord<byte[], byte[]>> all, Optional<S
             });
         }
 
-        boolean readUpToEnds() throws InterruptedException, ExecutionException {
+        boolean readUpToEnds(int offsets) throws InterruptedException, ExecutionException {
             Map<Integer, Long> unread = new ConcurrentHashMap<>();
             ends.entrySet().stream()
                     .filter(end -> end.getValue() > 0)
@@ -104,13 +121,16 @@ public record RecentRecords(List<ConsumerRecord<byte[], byte[]>> all, Optional<S
                     .limit(MAX_PARTITIONS)
                     .forEach(end -> unread.put(end.getKey(), end.getValue()));
             Map<Integer, Long> starts = new HashMap<>();
-            unread.forEach((partition, end) -> starts.put(partition, Math.max(0, end - MAX_RECORDS / unread.size())));
+            unread.forEach((partition, end) -> starts.put(partition, Math.max(0, end - offsets / unread.size())));
             return unread.isEmpty()
                     || follow(new Topics.Start(starts, true), some -> {
                         for (ConsumerRecord<byte[], byte[]> one : some) {
                             if (one.offset() < unread.getOrDefault(one.partition(), 0L)
                                     && bytes.getAndAdd(size(one)) < MAX_BYTES) {
                                 records.add(one);
+                                if (taken.incrementAndGet() > MAX_RECORDS) {
+                                    records.remove();
+                                }
                             }
                         }
                         some.nextOffsets()
@@ -137,8 +157,7 @@ public record RecentRecords(List<ConsumerRecord<byte[], byte[]>> all, Optional<S
                     done.complete(null);
                 }
             };
-            CompletableFuture<Void> following = call.context()
-                    .map(user -> topics.follow(user, topic, start, listener))
+            CompletableFuture<Void> following = caller.map(user -> topics.follow(user, topic, start, listener))
                     .orElseGet(() -> topics.followStored(topic, start, listener));
             try {
                 CompletableFuture.anyOf(done, following).get(STEP_MS, TimeUnit.MILLISECONDS);

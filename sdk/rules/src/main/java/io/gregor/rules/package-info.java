@@ -3,7 +3,8 @@
  *
  * <p>A rule is a setting with a {@link io.gregor.rules.RuleJson} as its value. {@link io.gregor.rules.ClientSelector},
  * {@link io.gregor.rules.Names}, {@link io.gregor.rules.Durations} and {@link io.gregor.rules.Words} read its fields,
- * and a {@link io.gregor.rules.ClusterTally} counts whom it hits. A user's mistake is an {@link IllegalArgumentException}
+ * and a {@link io.gregor.rules.ClusterTally} counts whom it hits. {@link io.gregor.rules.Outcomes} finds those who keep
+ * failing. A user's mistake is an {@link IllegalArgumentException}
  * with a message that a command can pass on as it is.
  *
  * <p>A node does not export this package. Copy it into your bundle with {@code -conditionalpackage: io.gregor.rules} in

@@ -1,9 +1,9 @@
 /**
  * Commands of the shell, which can also be routes of the HTTP API and panels of the console: implement {@link
- * io.gregor.api.shell.CommandProvider}.
+ * io.gregor.api.shell.CommandProvider}. A {@link io.gregor.api.shell.StatusProvider} adds lines to the status.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package io.gregor.api.shell;
 
