@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Rules that are checked on the source files of the bundles and the launcher. */
 class SourceRuleTest {
     private static final int MAX_CLASSES = 40;
+    private static final Pattern TEXT = Pattern.compile("\"(\\\\.|[^\"\\\\\\n])*+\"");
     private static final Pattern LOGGER = Pattern.compile("getLogger\\(\\s*(?:\"([^\"]+)\"|(\\w+)\\.class)");
 
     @Test
@@ -70,11 +71,10 @@ class SourceRuleTest {
     void onlyAShippedPluginKnowsItsKeys() {
         Pattern key = Pattern.compile(
                 "[\"(|](filter\\.(contracts|transforms)|(balance|contracts|faults|guardrails|transforms)\\\\*\\.)");
-        Pattern text = Pattern.compile("\"(\\\\.|[^\"\\\\\\n])*+\"");
 
         assertThat(Project.productSources())
                 .filteredOn(file -> file.startsWith("bundles/") && !file.startsWith("bundles/shipped-plugins/"))
-                .filteredOn(file -> text.matcher(Project.read(file))
+                .filteredOn(file -> TEXT.matcher(Project.read(file))
                         .results()
                         .map(MatchResult::group)
                         .anyMatch(key.asPredicate()))
@@ -88,6 +88,24 @@ class SourceRuleTest {
                         "RuleKeys",
                         "TopicRestrictions",
                         "TopicUse");
+    }
+
+    /** A plugin reports its own conditions. Only the absence of the guard rails must be reported without them. */
+    @Test
+    void theStatusKnowsNoNameCommandOrGaugeOfAShippedPlugin() {
+        Pattern known = Pattern.compile("\\b(balance|contracts|faults|transforms)(\\b|_)|PluginGauge"
+                + "|\\b(contract|fault|guardrail|transform)[:_]\\w|node:(decommission|demote|restore)");
+
+        assertThat(Project.productSources())
+                .filteredOn(file -> file.contains("/shell/internal/status/"))
+                .isNotEmpty()
+                .flatMap(file -> TEXT.matcher(Project.read(file))
+                        .results()
+                        .map(MatchResult::group)
+                        .filter(known.asPredicate())
+                        .toList())
+                .as("texts in the status about a shipped plugin; let its StatusProvider say that")
+                .isEmpty();
     }
 
     private static String qualified(String type, String source) {

@@ -1,6 +1,9 @@
 package io.gregor.balance;
 
 import io.gregor.api.metrics.PluginMetrics;
+import io.gregor.api.shell.StatusLine;
+import io.gregor.api.shell.StatusProvider;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -9,9 +12,9 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Every broker reports the order, so that an alert also fires if none holds the task. Shared: any thread. */
+/** Every broker reports the order, in metrics and the status, so that an alert also fires if none holds the task. Shared: any thread. */
 @Component(immediate = true)
-public final class BalanceMetrics {
+public final class BalanceMetrics implements StatusProvider {
     private record Seen(String order, long atMs) {}
 
     private final Cluster cluster;
@@ -33,6 +36,21 @@ public final class BalanceMetrics {
             mark(demoted, BalanceSettings::demoted);
             mark(leaving, BalanceSettings::leaving);
         });
+    }
+
+    @Override
+    public List<StatusLine> status() {
+        BalanceSettings settings = cluster.settings();
+        List<StatusLine> lines = new ArrayList<>();
+        BalanceStatus.ofOrder(
+                        settings.isPaused(),
+                        stalledSeconds(),
+                        ofRunning(one -> one.left().moves()) > 0,
+                        progress().state() == Progress.State.FAILED)
+                .ifPresent(lines::add);
+        settings.demoted().stream().sorted().map(BalanceStatus::demoted).forEach(lines::add);
+        settings.leaving().stream().sorted().map(BalanceStatus::leaving).forEach(lines::add);
+        return lines;
     }
 
     /** Gives a gauge one series for each of some brokers. The lock keeps earlier settings from overwriting later ones. */

@@ -8,6 +8,8 @@ import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.FilteredRecords;
 import io.gregor.api.schemas.TypedBatch;
 import io.gregor.api.schemas.TypedRecords;
+import io.gregor.api.shell.StatusLine;
+import io.gregor.api.shell.StatusProvider;
 import io.gregor.rules.ClientSelector;
 import io.gregor.rules.ClusterTally;
 import io.gregor.rules.Names;
@@ -38,8 +40,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Holds the topics' rules and their counts, and begins their runs. Shared: any thread. */
-@Component(service = Transforms.class, immediate = true)
-public final class Transforms implements AutoCloseable {
+@Component(
+        service = {Transforms.class, StatusProvider.class},
+        immediate = true)
+public final class Transforms implements StatusProvider, AutoCloseable {
     /** The columns of the tally. A client is blocked if it gets an error instead of a record. */
     enum Column {
         HITS,
@@ -59,14 +63,12 @@ public final class Transforms implements AutoCloseable {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Transforms.class);
     private static final int SHORTEST_KEY = 16;
-    /** As in the alert GregorTransformBlocks. */
-    private static final long BLOCKING_MS = 120_000;
 
     final TypedRecords typed;
     final ClusterTally<Column> tally;
 
     private final PluginMetrics.Counter counter;
-    private final PluginMetrics.Gauge blocking;
+    private final TransformStatus status;
     private final Occasionally warnings = new Occasionally(Time.SYSTEM::hiResClockMs);
 
     private volatile Parsed parsed = new Parsed(null);
@@ -85,6 +87,16 @@ public final class Transforms implements AutoCloseable {
             @Reference PluginMetrics metrics,
             @Reference ClusterState state,
             @Reference ClusterMetadata metadata) {
+        this(typed, node, metrics, state, metadata, Time.SYSTEM);
+    }
+
+    Transforms(
+            TypedRecords typed,
+            NodeSettings node,
+            PluginMetrics metrics,
+            ClusterState state,
+            ClusterMetadata metadata,
+            Time time) {
         this.typed = typed;
         ConfigDef keys = new ConfigDef()
                 .define(
@@ -101,7 +113,7 @@ public final class Transforms implements AutoCloseable {
             return () -> parsed = new Parsed(key);
         });
         counter = metrics.counter("transform_records", "topic", "rule", "result");
-        blocking = metrics.gauge("transform_blocking", "topic");
+        status = new TransformStatus(metadata, metrics, time);
         tally = new ClusterTally<>("transforms", Column.class, state, metadata);
         // From the first call on, the node checks and describes the settings of the registry.
         var unused = typed.open(Transform.PLAIN_JSON, "", null, List.of());
@@ -174,7 +186,9 @@ public final class Transforms implements AutoCloseable {
         List<FilteredRecord> skipped = new ArrayList<>();
         for (RuleRun run : runs) {
             skipped.forEach(record -> run.meetSkipped(record, scene));
+            int reached = left.size();
             left.removeIf(record -> !run.keeps(record, scene));
+            status.add(run, records, reached);
             skipped.addAll(run.skipped());
             count(run, records);
             countMisses(run, records);
@@ -204,10 +218,6 @@ public final class Transforms implements AutoCloseable {
         counter.add(run.unreadable(), topic, rule.name(), "unreadable");
         counter.add(skips ? run.unreadable() : 0, topic, rule.name(), "skipped");
         counter.add(run.isBlocked() ? 1 : 0, topic, rule.name(), "blocked");
-        if (run.isBlocked()) {
-            long endMs = Time.SYSTEM.hiResClockMs() + BLOCKING_MS;
-            blocking.track(() -> Time.SYSTEM.hiResClockMs() < endMs ? 1 : 0, topic);
-        }
         if (applies
                 && (run.unreadable() > 0 || run.isBlocked())
                 && warnings.isDue(subject(topic, rule.name()) + run.isBlocked())) {
@@ -284,6 +294,11 @@ public final class Transforms implements AutoCloseable {
         return rules.stream()
                 .filter(rule -> rule.clients().selects(records.context()) && !passed.contains(rule.name()))
                 .toList();
+    }
+
+    @Override
+    public List<StatusLine> status() {
+        return status.lines();
     }
 
     @Deactivate

@@ -9,6 +9,7 @@ import io.gregor.testing.FakeFetchedRecords;
 import io.gregor.testing.FakeNodeSettings;
 import io.gregor.testing.FakePluginMetrics;
 import io.gregor.testing.FakeWrittenRecords;
+import io.gregor.testing.ManualTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 
 /** The plugin on the real typed records, in a fake cluster that has the topic {@code t}. */
 abstract class TransformsFixture {
+    final ManualTime time = new ManualTime();
     final FakeCluster cluster = new FakeCluster().withTopic("t");
     final FakePluginMetrics metrics = new FakePluginMetrics();
     final FakeNodeSettings node = new FakeNodeSettings(Map.of(Transforms.HASH_KEY, "0123456789abcdef"));
     final Transforms transforms =
-            new Transforms(new Schemas(new FakeNodeSettings(Map.of()), cluster), node, metrics, cluster, cluster);
+            new Transforms(new Schemas(new FakeNodeSettings(Map.of()), cluster), node, metrics, cluster, cluster, time);
     final Map<String, String> settings = new HashMap<>();
 
     /** What each command finds in the topic. */

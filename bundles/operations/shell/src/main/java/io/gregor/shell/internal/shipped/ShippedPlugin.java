@@ -48,6 +48,20 @@ public record ShippedPlugin(String name, Path jar, String symbolicName, String a
         return all;
     }
 
+    /** Those of the distribution that this node was started from; none if that cannot be read. */
+    public static List<ShippedPlugin> ofThisNode() {
+        try {
+            return in(Path.of(System.getProperty("gregor.dist", "")));
+        } catch (IllegalArgumentException unreadable) {
+            return List.of();
+        }
+    }
+
+    /** Whether a filter is taken for one of its own. Their names begin with the plugin's. */
+    public boolean hasFilter(String filter) {
+        return (filter + "-").startsWith(name + "-");
+    }
+
     /** Whether the command is one of its own, or has the plugin's name as its scope, in the singular or the plural. */
     public boolean isMeantBy(String command) {
         return commands.contains(command)
@@ -78,11 +92,11 @@ public record ShippedPlugin(String name, Path jar, String symbolicName, String a
                 .toList();
     }
 
-    /** The topics that are not served without it. The names of its filters begin with its own. */
+    /** The topics that are not served without it. */
     public List<String> guardedTopics(MetadataImage image) {
         return PluginTopicConfigs.byTopic(image).entrySet().stream()
                 .filter(topic -> PluginTopicConfigs.filterNames(topic.getValue().keySet()).stream()
-                        .anyMatch(filter -> (filter + "-").startsWith(name + "-")))
+                        .anyMatch(this::hasFilter))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

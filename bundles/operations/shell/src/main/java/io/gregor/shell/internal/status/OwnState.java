@@ -31,6 +31,7 @@ public final class OwnState implements PeerOperation {
     private final int nodeId;
     private final Readiness readiness;
     private final NodeChecks checks;
+    private final ProvidedStatus provided;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<StatusSource> sources = List.of();
@@ -46,10 +47,15 @@ public final class OwnState implements PeerOperation {
 
     /** Called by Declarative Services. */
     @Activate
-    public OwnState(@Reference NodeConfig config, @Reference Readiness readiness, @Reference NodeChecks checks) {
+    public OwnState(
+            @Reference NodeConfig config,
+            @Reference Readiness readiness,
+            @Reference NodeChecks checks,
+            @Reference ProvidedStatus provided) {
         this.nodeId = config.nodeId();
         this.readiness = readiness;
         this.checks = checks;
+        this.provided = provided;
     }
 
     /** Needs no secret, because the call only reads, and a cluster without a secret needs a status too. */
@@ -66,13 +72,11 @@ public final class OwnState implements PeerOperation {
     /** Runs all checks. One that fails is named, and does not take the others with it. */
     NodeState read() {
         Readiness.State state = readiness.state();
+        List<CompletableFuture<ProvidedLines>> ofPlugins = state.isReady() ? provided.ask() : List.of();
         List<StatusSource> all = new ArrayList<>(sources);
         all.add(() -> here(checks.conditions(state)));
         if (state.isReady()) {
             all.add(() -> here(missingFilters()));
-            all.add(() ->
-                    here(PluginRules.ofTransforms(PluginGauges.read("transforms", "transform_blocking", "topic"))));
-            all.add(BalanceGauges.ofThisNode()::conditions);
         }
         List<Condition> found = new ArrayList<>();
         List<String> unasked = new ArrayList<>();
@@ -82,6 +86,10 @@ public final class OwnState implements PeerOperation {
             } catch (RuntimeException fault) {
                 unasked.add("a check has failed: " + fault.getClass().getName());
             }
+        }
+        for (CompletableFuture<ProvidedLines> answer : ofPlugins) {
+            found.addAll(answer.join().conditions());
+            unasked.addAll(answer.join().unasked());
         }
         String unready = state.isReady()
                 ? ""

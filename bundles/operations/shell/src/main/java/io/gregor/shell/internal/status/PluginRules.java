@@ -11,6 +11,7 @@ import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.status.Condition;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.plugin.HangText;
+import io.gregor.shell.internal.shipped.ShippedPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,23 +71,6 @@ final class PluginRules {
                 "filter:reset " + Condition.word(row.name()));
     }
 
-    /** @param blocking by topic, 1 if a transform has given a client an error within the last two minutes */
-    static List<Condition> ofTransforms(Map<String, Double> blocking) {
-        List<String> topics = blocking.entrySet().stream()
-                .filter(one -> one.getValue() > 0)
-                .map(Map.Entry::getKey)
-                .toList();
-        return topics.isEmpty()
-                ? List.of()
-                : List.of(Condition.of(
-                                WARNING,
-                                FILTER,
-                                "transforms",
-                                "a transform has stopped clients within the last two minutes",
-                                "transform:hits")
-                        .withTopics(topics));
-    }
-
     /** Finds the record filters that topics need and this broker lacks. */
     static List<Condition> missingFilters(TopicGuards guards, MetadataImage image) {
         Map<String, List<String>> topics = new TreeMap<>();
@@ -101,17 +85,17 @@ final class PluginRules {
                                 FILTER,
                                 one.getKey(),
                                 "filter=" + one.getKey() + " is missing, so reads and writes are refused",
-                                adviceForMissing(one.getKey()))
+                                adviceForMissing(one.getKey(), ShippedPlugin.ofThisNode()))
                         .withTopics(one.getValue()))
                 .toList();
     }
 
     /** Returns the command that brings a filter back. Topics name only the filter, and its plugin is gone. */
-    static String adviceForMissing(String filter) {
-        return switch (filter) {
-            case "transforms-read", "transforms-write" -> "plugin:enable transforms --cluster";
-            case "contracts", "contracts-dead-letters" -> "plugin:enable contracts --cluster";
-            default -> "plugin:list --available";
-        };
+    static String adviceForMissing(String filter, List<ShippedPlugin> shipped) {
+        return shipped.stream()
+                .filter(plugin -> plugin.hasFilter(filter))
+                .findFirst()
+                .map(plugin -> "plugin:enable " + plugin.name() + " --cluster")
+                .orElse("plugin:list --available");
     }
 }

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.status;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.node.EngineThread;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
@@ -34,5 +35,13 @@ final class SharedCall<T> {
                     work, task -> EngineThread.daemon("gregor-status", task).start());
         }
         return last.copy();
+    }
+
+    /** Returns a fresh result, or the fallback after the limit. Nobody waits for a run that is already overdue. */
+    synchronized CompletableFuture<T> within(long limitMs, T fallback) {
+        if (last != null && !last.isDone() && time.hiResClockMs() - beganMs >= limitMs) {
+            return CompletableFuture.completedFuture(fallback);
+        }
+        return result(0).completeOnTimeout(fallback, limitMs, TimeUnit.MILLISECONDS);
     }
 }

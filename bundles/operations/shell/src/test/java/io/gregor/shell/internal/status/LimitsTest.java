@@ -10,7 +10,6 @@ import io.gregor.internal.storage.DirectoryRow;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The limits from which a disk, a certificate and an order are reported. */
+/** The limits from which a disk and a certificate are reported. */
 class LimitsTest {
     private static final long GIB = 1L << 30;
 
@@ -59,23 +58,10 @@ class LimitsTest {
         assertThat(CertificateRules.of(chain, endMs + 1)).map(Condition::level).containsExactly(CRITICAL);
     }
 
-    @ParameterizedTest
-    @CsvSource({"900, 0, false", "901, 0, true", "901, 1, false"})
-    void orderThatStallsNeedsAnOperatorUnlessItIsPaused(double stalled, double paused, boolean isProblem) {
-        var gauges = Map.of(
-                "stalled_seconds", Map.of("", stalled), "paused", Map.of("", paused), "moves_left", Map.of("", 1.0));
-
-        assertThat(new BalanceGauges(name -> gauges.getOrDefault(name, Map.of())).conditions())
-                .map(Condition::needsOperator)
-                .containsExactly(isProblem);
-    }
-
     @Test
     void alertsHaveTheSameLimits() {
         assertThat(Path.of("../../../config/alerts.yml"))
                 .content()
-                .contains(
-                        "gregor_certificates_expires_in_ms < " + CertificateRules.SOON_DAYS + " * 86400000",
-                        "plugin_balance_paused == 1) > " + BalanceGauges.STUCK_SECONDS + "\n");
+                .contains("gregor_certificates_expires_in_ms < " + CertificateRules.SOON_DAYS + " * 86400000");
     }
 }
