@@ -3,7 +3,6 @@ package io.gregor.contracts;
 import io.gregor.api.records.FilteredRecord;
 import io.gregor.api.records.WrittenRecords;
 import io.gregor.api.schemas.BadRecordException;
-import io.gregor.api.schemas.Reading;
 import io.gregor.api.schemas.TypedBatch;
 import io.gregor.api.schemas.UndecidedException;
 import io.gregor.contracts.Contracts.Verdict;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchCheck {
     private final WrittenRecords records;
     private final Mode mode;
-    private final Reading reading;
+    private final Contract contract;
     private final Contracts contracts;
     private final DeadLetters deadLetters;
     private final TypedBatch batch;
@@ -29,7 +28,7 @@ final class BatchCheck {
     BatchCheck(WrittenRecords records, Contract contract, Contracts contracts, DeadLetters deadLetters) {
         this.records = records;
         this.mode = contract.mode();
-        this.reading = contract.reading();
+        this.contract = contract;
         this.contracts = contracts;
         this.deadLetters = deadLetters;
         this.batch = contracts.typed.open(
@@ -75,7 +74,7 @@ final class BatchCheck {
         if (mode == Mode.DEAD_LETTER
                 && !records.isTransactional()
                 && !Replay.CLIENT_ID.equals(records.context().clientId())) {
-            deadLetters.divert(records, reading, bad, this::reject);
+            deadLetters.divert(records, contract.reading(), bad, this::reject);
         } else {
             reject("");
         }
@@ -94,6 +93,7 @@ final class BatchCheck {
         }
         contracts.countsOf(records).example(String.valueOf(undecided.getMessage()));
         contracts.refused(topic(), undecided);
+        contracts.judged(records, contract, passed, 1);
     }
 
     private void count() {
@@ -101,6 +101,8 @@ final class BatchCheck {
         contracts.count(client, topic(), Verdict.PASSED, passed);
         contracts.count(client, topic(), Verdict.VIOLATING, bad.size());
         contracts.count(client, topic(), Verdict.UNCHECKED, unchecked);
+        // A good record counts although its batch is refused, so a producer with some bad records does not only fail.
+        contracts.judged(records, contract, mode == Mode.OBSERVE ? 1 : passed, mode == Mode.OBSERVE ? 0 : bad.size());
         if (!bad.isEmpty()) {
             client.example(bad.values().iterator().next().reason());
         } else if (failure != null) {

@@ -6,6 +6,7 @@ import io.gregor.testing.FakeCommandCall;
 import io.gregor.testing.FakeNodeSettings;
 import io.gregor.testing.FakePluginMetrics;
 import io.gregor.testing.FakeWrittenRecords;
+import io.gregor.testing.ManualTime;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,10 +16,11 @@ import org.junit.jupiter.api.AfterEach;
 
 /** The plugin on the real typed records, in a fake cluster that has the topic {@code orders}. */
 abstract class ContractsFixture {
+    final ManualTime time = new ManualTime();
     final FakeCluster cluster = new FakeCluster().withTopic("orders");
     final FakePluginMetrics metrics = new FakePluginMetrics();
     final Contracts contracts =
-            new Contracts(new Schemas(new FakeNodeSettings(Map.of()), cluster), metrics, cluster, cluster);
+            new Contracts(new Schemas(new FakeNodeSettings(Map.of()), cluster), metrics, cluster, cluster, time);
     final ContractFilter filter = new ContractFilter(contracts, cluster, cluster);
     final Map<String, String> settings = new HashMap<>();
 
