@@ -49,6 +49,7 @@ public final class GuardrailFilter implements RequestFilter {
     private final Guardrails guardrails;
     private final Clients clients;
     private final ClusterMetadata metadata;
+    private final RequestOutcome outcome;
     private final long startedNs;
 
     @Activate
@@ -57,6 +58,7 @@ public final class GuardrailFilter implements RequestFilter {
         this.guardrails = guardrails;
         this.clients = clients;
         this.metadata = metadata;
+        this.outcome = new RequestOutcome(guardrails, clients, metadata);
         this.startedNs = guardrails.time.nanoseconds();
     }
 
@@ -80,7 +82,9 @@ public final class GuardrailFilter implements RequestFilter {
         if (verdict.body instanceof ProduceRequest produce && produce.acks() == 0) {
             guardrails.unacknowledged.add(client, produce);
         }
-        if (!guardrails.rules().isEmpty()) {
+        if (guardrails.rules().isEmpty()) {
+            outcome.add(context, client, verdict.body, Map.of());
+        } else {
             verdict.apply(connection);
         }
     }
@@ -106,6 +110,7 @@ public final class GuardrailFilter implements RequestFilter {
         private final Tally.Counts<Cost> costs;
         private final TopicFacts topics;
         private final Map<String, ApiError> refusals = new HashMap<>();
+        private final Map<String, String> refusingRules = new HashMap<>();
         private long delayNs;
         private boolean isPenalized;
 
@@ -142,6 +147,7 @@ public final class GuardrailFilter implements RequestFilter {
                     : judge(new Fact(Check.MIN_VERSION, "", Client.rank(version), version));
             topics.find(body, defaults, this::judgeTopic);
             refusals.forEach((topic, refusal) -> request.refuseTopic(topic, refusal.error(), refusal.message()));
+            outcome.add(request.context(), client, body, refusingRules);
             if (isPenalized) {
                 clients.throttle(request.context(), PENALTY);
             }
@@ -191,12 +197,20 @@ public final class GuardrailFilter implements RequestFilter {
             for (Guardrail rule : guardrails.rules()) {
                 if (rule.hits(client, fact) && isBroken(rule)) {
                     guardrails.count(rule, client, fact);
-                    refusal = rule.mode == Guardrail.Mode.REFUSE
-                            ? "guardrail=" + rule.name + " demands " + rule + ", and refuses " + fact.text()
-                            : refusal;
+                    if (rule.mode == Guardrail.Mode.REFUSE) {
+                        refusal = "guardrail=" + rule.name + " demands " + rule + ", and refuses " + fact.text();
+                        noteRefusal(rule, fact);
+                    }
                 }
             }
             return refusal;
+        }
+
+        /** A topic whose id is not known yet has no name, and its refusal is not one of the whole request. */
+        private void noteRefusal(Guardrail rule, Fact fact) {
+            if (!fact.topic().isEmpty() || !fact.check().isOfTopics()) {
+                refusingRules.put(fact.topic(), rule.name);
+            }
         }
 
         private boolean isBroken(Guardrail rule) {
