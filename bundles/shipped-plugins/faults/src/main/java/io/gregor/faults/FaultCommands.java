@@ -97,7 +97,8 @@ public final class FaultCommands implements CommandProvider {
                         .with("effect", call.arguments().subList(1, 2))
                         .withOptions(call, FaultRule.SELECTORS)
                         .with("times", call.options("--times"))
-                        .with("until", List.of(Long.toString(untilMs))));
+                        .with("until", List.of(Long.toString(untilMs))),
+                nowMs);
         if (rule.times > 0 && !call.has("--dry-run")) {
             Events.result(faults.turns.prepare(faults::rules));
         }

@@ -39,6 +39,9 @@ final class FaultRule {
 
     final long untilMs;
 
+    /** When this node has learned of it. */
+    final long seenMs;
+
     /** On this broker. */
     final LongAdder hits = new LongAdder();
 
@@ -48,7 +51,8 @@ final class FaultRule {
     private final Set<Runnable> delays = ConcurrentHashMap.newKeySet();
     private volatile boolean isRemoved;
 
-    FaultRule(String name, RuleJson json) {
+    FaultRule(String name, RuleJson json, long seenMs) {
+        this.seenMs = seenMs;
         this.name = RuleJson.checkName(name);
         this.json = json.only(Stream.concat(Stream.of("effect", "times", "until"), SELECTORS.stream())
                 .toList());

@@ -70,7 +70,7 @@ public final class Faults implements AutoCloseable {
                     "faults=" + values.size() + " must be <= " + MAX_RULES + "; fault:unset deletes some");
         }
         return RuleJson.parseAll(FaultRule.PREFIX, values, (name, json) -> {
-            FaultRule rule = new FaultRule(name, json);
+            FaultRule rule = new FaultRule(name, json, time.milliseconds());
             if (rule.lasts(time.milliseconds() + FaultRule.MAX_LIFE_MS + CLOCK_SKEW_MS)) {
                 throw new IllegalArgumentException("until=" + rule.untilMs + " must be within a day from now");
             }

@@ -42,6 +42,12 @@ final class Turns {
                 .thenApply(all -> rule.times - winners(all, rule).count());
     }
 
+    /** Whether it has had all its hits. It does not wait for the state, and answers false while that is being read. */
+    boolean isSpent(FaultRule rule) {
+        return rule.times > 0
+                && left(rule).toCompletableFuture().exceptionally(unknown -> 1L).getNow(1L) == 0;
+    }
+
     private static Stream<String> winners(Map<String, String> claims, FaultRule rule) {
         String id = rule.id();
         return claims.entrySet().stream()

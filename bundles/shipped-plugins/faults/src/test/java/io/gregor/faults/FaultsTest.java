@@ -54,6 +54,34 @@ class FaultsTest {
     }
 
     @Test
+    void aFaultIsANoticeUntilItLooksForgotten() {
+        set("usual disconnect");
+        set("half-hour disconnect --for=30m");
+        set("day disconnect --for=1d --topic=orders");
+        assertThat(status()).containsExactly("day NOTICE", "half-hour NOTICE", "usual NOTICE");
+
+        time.advanceMs(60_000);
+        assertThat(status()).containsExactly("day WARNING", "half-hour NOTICE", "usual NOTICE");
+        time.advanceMs(14 * 60_000);
+        assertThat(status()).containsExactly("day WARNING", "half-hour WARNING");
+    }
+
+    @Test
+    void aFaultThatHasHadItsHitsLeavesTheStatus() {
+        set("once disconnect --times=1");
+        assertThat(status()).hasSize(1);
+        send(faults);
+        assertThat(status()).isEmpty();
+    }
+
+    private List<String> status() {
+        return new FaultStatus(faults)
+                .status().stream()
+                        .map(line -> line.subject() + " " + line.level())
+                        .toList();
+    }
+
+    @Test
     void aRestartRenewsNeitherTheCountNorTheTime() {
         Map<String, String> stored = new HashMap<>(set("counted disconnect --times=2"));
         stored.putAll(set("short error=7 --for=1s"));
