@@ -66,10 +66,13 @@ groups:
         annotations:
           summary: "{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}. Run group:members."
       - alert: GregorCertificateExpires
-        expr: gregor_certificates_expires_in_ms < 14 * 86400000
+        # The status also knows the certificates of clients and of the HTTPS port.
+        expr: >-
+          gregor_certificates_expires_in_ms < 14 * 86400000
+          or on (job, instance) gregor_status_conditions{check="certificate",level!="notice"} > 0
         labels: {severity: warning}
         annotations:
-          summary: "A certificate of {{ $labels.instance }} expires within 14 days. Run certificate:list there."
+          summary: "A certificate of {{ $labels.instance }} or of its clients expires within 14 days. Run gregor status there."
       - alert: GregorSettingNotApplied
         expr: kafka_server_gregor_node_failed_config_count > 0
         for: 5m
@@ -120,6 +123,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The contract of {{ $labels.topic }} lacks a schema, and refuses producers. Check the schema registry."
+      # These three fire for the lines of cluster:status with the same check.
+      - alert: GregorClientsLockedOut
+        expr: sum by (job, check) (gregor_status_conditions{check="lock-out",level!="notice"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Clients of {{ $labels.job }} cannot connect, or could not again. Run gregor status: it names them."
+      - alert: GregorClientsFail
+        expr: sum by (job, check) (gregor_status_conditions{check=~"denied|throttled|contract|guardrail|mask|group",level!="notice"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Clients of {{ $labels.job }} make no progress (check={{ $labels.check }}). Run gregor status: it names them and what helps."
+      - alert: GregorFaultLeftOn
+        expr: sum by (job) (gregor_status_conditions{check="fault",level!="notice"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A fault still harms the requests of {{ $labels.job }}. Run fault:list."
       - alert: GregorBalanceStuck
         expr: max by (job) (plugin_balance_stalled_seconds unless plugin_balance_paused == 1) > 900
         for: 1m

@@ -99,7 +99,7 @@ check_image_ssl() {
   http http://broker:9404/metrics >metrics
   while read -r name; do
     grep -qE "^${name}[ {]" metrics || fail "series=$name is missing"
-  done < <(inside broker grep -oE '(kafka|gregor)_[a-z_]+' /opt/gregor/config/alerts.yml | grep -vE 'consumergroup|plugin_(state|hang)')
+  done < <(inside broker grep -oE '(kafka|gregor)_[a-z_]+' /opt/gregor/config/alerts.yml | grep -vE 'consumergroup|plugin_(state|hang)|status_conditions')
 
   step "refuses a client without a certificate"
   refuses 'certificate|SSL' "${anonymous[@]}" -b localhost:9093 -L -m 5
