@@ -43,9 +43,13 @@ final class BrokenPast implements AutoCloseable {
         this.topics = topics;
     }
 
-    /** Forgets the other runs of failures. */
+    /** Forgets the other runs of failures, and skips their trials if those have not begun. */
     void retain(List<Failing<String>> failing) {
-        trials.keySet().retainAll(failing);
+        trials.forEach((run, trial) -> {
+            if (!failing.contains(run) && trials.remove(run, trial)) {
+                trial.cancel(false);
+            }
+        });
     }
 
     /** False until the records are checked. A trial that has failed, as for want of a schema, is repeated. */
@@ -95,6 +99,7 @@ final class BrokenPast implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        retain(List.of());
+        thread.shutdown();
     }
 }
