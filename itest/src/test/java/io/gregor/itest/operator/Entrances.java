@@ -9,6 +9,7 @@ import io.gregor.itest.security.TestKey;
 import io.gregor.itest.security.TestStores;
 import io.gregor.testkit.RawClient;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ final class Entrances implements Subject, AutoCloseable {
     private final int basePort;
     private final Visits visits;
     private final Set<String> scramUsers = new HashSet<>();
+    private final Map<String, String> lastValues = new HashMap<>();
     private String lastChange = "";
     private Node lastChanger;
     private Node away;
@@ -172,10 +174,12 @@ final class Entrances implements Subject, AutoCloseable {
     }
 
     private Step set(String what, int weight, String key, String... values) {
-        return Step.live(
-                "set " + what,
-                weight,
-                node -> change(node, SET + key + site.dice().pick(List.of(values)) + " --cluster" + skip()));
+        return Step.live("set " + what, weight, node -> {
+            String value = site.dice().pick(List.of(values));
+            if (!value.equals(lastValues.put(what, value))) {
+                change(node, SET + key + value + " --cluster" + skip());
+            }
+        });
     }
 
     private void change(Node node, String command) {

@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.security;
 
+import io.gregor.shared.tls.HostNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
