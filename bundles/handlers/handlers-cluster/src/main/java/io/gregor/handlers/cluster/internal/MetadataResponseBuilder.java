@@ -140,11 +140,15 @@ public final class MetadataResponseBuilder {
             return requested;
         }
         isCacheable = false;
+        if (request.isAllTopics()) {
+            // The client has not asked for the topics that it may not see, so they are no denials.
+            Set<String> seen = new LinkedHashSet<>(requested);
+            seen.removeIf(name ->
+                    !authorization.isAllowed(context, AclOperation.DESCRIBE, ResourceType.TOPIC, name, true, false));
+            return seen;
+        }
         Set<String> allowed = authorization.allowed(
                 context, AclOperation.DESCRIBE, ResourceType.TOPIC, requested, Function.identity());
-        if (request.isAllTopics()) {
-            return allowed;
-        }
         boolean byId = request.topicIds().stream().anyMatch(id -> !id.equals(Uuid.ZERO_UUID));
         Set<String> kept = new LinkedHashSet<>();
         for (String name : requested) {
