@@ -21,12 +21,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -123,6 +126,31 @@ class AclsIT {
         operator.run("change:undo");
         assertThat(operator.run("acl:list name=shell-")).contains("DESCRIBE").doesNotContain("WRITE");
         operator.run("change:undo");
+    }
+
+    @Test
+    void theStatusNamesTheChangeThatHasCutAProducerOff() throws Exception {
+        Operator operator = new Operator(home);
+        Map<String, Object> idempotent = new HashMap<>(as("bob"));
+        idempotent.put("enable.idempotence", "true");
+        topic("status-made");
+        assertThat(sendOnce(idempotent, "status-made")).isFalse();
+        assertThat(status()).doesNotContain("User:bob has lost");
+
+        operator.run("acl:add User:bob producer topic:status- --prefixed");
+        assertThat(sendOnce(idempotent, "status-made")).isTrue();
+        operator.run("acl:remove User:bob WRITE topic:status- --prefixed");
+        assertThat(sendOnce(idempotent, "status-made")).isFalse();
+
+        Matcher line = Pattern.compile("critical .* since change (\\S+): User:bob has lost WRITE .* (change:undo \\1)")
+                .matcher(status());
+        assertThat(line.find()).as(status()).isTrue();
+        operator.run(line.group(2));
+        assertThat(status()).doesNotContain("User:bob has lost");
+
+        operator.run("acl:remove User:bob producer topic:status- --prefixed");
+        bob.listTopics().names().get();
+        assertThat(status()).doesNotContain("User:bob has lost");
     }
 
     @Test
@@ -333,6 +361,20 @@ class AclsIT {
             Thread.currentThread().interrupt();
             return interrupted;
         }
+    }
+
+    /** Acts as an application that is started, and gives up at its first error. */
+    private static boolean sendOnce(Map<String, Object> settings, String topic) throws InterruptedException {
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, "value")).get();
+            return true;
+        } catch (ExecutionException | KafkaException refused) {
+            return false;
+        }
+    }
+
+    private static String status() {
+        return node.process().shell("cluster:status --all").output();
     }
 
     private static Throwable fault(KafkaFuture<?> future) {

@@ -1,5 +1,7 @@
 package io.gregor.dispatch;
 
+import io.gregor.dispatch.internal.denial.DeniedClients;
+import io.gregor.dispatch.internal.denial.UsedRights;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.LastingServices;
@@ -8,7 +10,11 @@ import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.dispatch.AuthorizationRelay;
 import io.gregor.internal.resident.dispatch.AuthorizationState;
+import io.gregor.internal.status.StatusSource;
+import io.gregor.shared.services.ServiceRegistrations;
 import java.util.Map;
+import org.apache.kafka.common.utils.Time;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -28,13 +34,20 @@ public final class AuthorizationService {
     private final Slot<AuthorizationState> slot;
     private final AuthorizationState state;
     private final LastingServices lasting;
+    private final ServiceRegistrations services;
 
     /** Uses the node's authorizers. */
     @Activate
     public AuthorizationService(
-            Map<String, Object> properties, @Reference Handover handover, @Reference AuthorizerServices authorizers) {
+            BundleContext context,
+            Map<String, Object> properties,
+            @Reference Handover handover,
+            @Reference AuthorizerServices authorizers) {
         Role role = Role.of(properties);
-        Authorization own = new RoleAuthorization(authorizers::current, () -> authorizers.watchers(role));
+        UsedRights used = new UsedRights(Time.SYSTEM);
+        Authorization own = new RoleAuthorization(authorizers::current, () -> authorizers.watchers(role), used);
+        services = new ServiceRegistrations(context, role);
+        services.add(StatusSource.class, new DeniedClients(used, authorizers::current, Time.SYSTEM));
         slot = handover.slot(AuthorizationState.class, role);
         lasting = handover.services("authorization/" + role.property());
         state = slot.left().orElseGet(() -> register(lasting, role, own));
@@ -51,6 +64,7 @@ public final class AuthorizationService {
 
     @Deactivate
     void stop() {
+        services.close();
         slot.leave(state, lasting::close);
     }
 }

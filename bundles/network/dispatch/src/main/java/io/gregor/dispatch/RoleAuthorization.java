@@ -1,9 +1,11 @@
 package io.gregor.dispatch;
 
 import io.gregor.dispatch.internal.authorization.ActiveAuthorizer;
+import io.gregor.dispatch.internal.denial.UsedRights;
 import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.internal.dispatch.Authorization;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -19,14 +21,16 @@ import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable. The authorization of one role. Calls the active authorizer, if there is one, through Kafka's
+ * Shared: any thread. The authorization of one role. Calls the active authorizer, if there is one, through Kafka's
  * {@link AuthHelper}.
  */
 final class RoleAuthorization implements Authorization {
     private final Supplier<ActiveAuthorizer> authorizers;
     private final Supplier<@Nullable Watchers> watchers;
+    private final UsedRights used;
 
-    RoleAuthorization(Supplier<ActiveAuthorizer> authorizers, Supplier<@Nullable Watchers> watchers) {
+    RoleAuthorization(Supplier<ActiveAuthorizer> authorizers, Supplier<@Nullable Watchers> watchers, UsedRights used) {
+        this.used = used;
         this.authorizers = authorizers;
         this.watchers = watchers;
     }
@@ -64,6 +68,10 @@ final class RoleAuthorization implements Authorization {
             boolean logAllowed,
             boolean logDenied) {
         boolean isAllowed = helper().authorize(context, operation, type, name, logAllowed, logDenied, 1);
+        // A check that logs no denial is a probe or a shortcut. Only its success in reading or writing tells of work.
+        if (!isOpen() && (logDenied || (isAllowed && operation != AclOperation.DESCRIBE))) {
+            used.decided(context, operation, type, name, isAllowed);
+        }
         Watchers current = !isAllowed && logDenied ? watchers.get() : null;
         if (current != null) {
             current.denied(context, operation, type, name);
@@ -73,7 +81,11 @@ final class RoleAuthorization implements Authorization {
 
     @Override
     public boolean isAllowedSomewhere(RequestContext context, AclOperation operation, ResourceType type) {
-        return helper().authorizeByResourceType(context, operation, type);
+        boolean isAllowed = helper().authorizeByResourceType(context, operation, type);
+        if (!isOpen()) {
+            used.decided(context, operation, type, UsedRights.ANY, isAllowed);
+        }
+        return isAllowed;
     }
 
     @Override
@@ -84,6 +96,16 @@ final class RoleAuthorization implements Authorization {
             Collection<T> items,
             Function<T, String> name) {
         Set<String> allowed = helper().filterByAuthorized(context, operation, type, items, name);
+        if (!isOpen()) {
+            String previous = null;
+            for (T item : items) {
+                String one = name.apply(item);
+                if (!Objects.equals(one, previous)) { // a fetch names a topic once for each partition
+                    used.decided(context, operation, type, one, allowed.contains(one));
+                }
+                previous = one;
+            }
+        }
         Watchers current = allowed.size() < items.size() ? watchers.get() : null;
         if (current != null && !current.isEmpty()) {
             items.stream()

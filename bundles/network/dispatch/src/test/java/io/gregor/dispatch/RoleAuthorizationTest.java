@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.dispatch.internal.FakeAuthorizer;
 import io.gregor.dispatch.internal.authorization.ActiveAuthorizer;
+import io.gregor.dispatch.internal.denial.UsedRights;
 import io.gregor.dispatch.internal.request.Watchers;
 import io.gregor.testing.FakeRequest;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.Test;
 
 class RoleAuthorizationTest {
@@ -26,7 +28,8 @@ class RoleAuthorizationTest {
 
     @Test
     void everythingIsAllowedWithoutAuthorizer() {
-        RoleAuthorization open = new RoleAuthorization(() -> ActiveAuthorizer.OPEN, Watchers::new);
+        RoleAuthorization open =
+                new RoleAuthorization(() -> ActiveAuthorizer.OPEN, Watchers::new, new UsedRights(Time.SYSTEM));
         assertThat(open.isOpen()).isTrue();
         assertThat(open.isAllowed(WHO, AclOperation.DELETE, ResourceType.TOPIC, "t"))
                 .isTrue();
@@ -40,7 +43,7 @@ class RoleAuthorizationTest {
     void authorizerDecidesWhereThereIsOne() {
         ActiveAuthorizer readers = ActiveAuthorizer.of(
                 new FakeAuthorizer((context, action) -> action.operation() == AclOperation.READ), new Metrics());
-        RoleAuthorization reading = new RoleAuthorization(() -> readers, Watchers::new);
+        RoleAuthorization reading = new RoleAuthorization(() -> readers, Watchers::new, new UsedRights(Time.SYSTEM));
         assertThat(reading.isOpen()).isFalse();
         assertThat(reading.allowedOperations(WHO, ResourceType.TOPIC, "t")).isEqualTo(1 << AclOperation.READ.code());
         assertThatThrownBy(() -> reading.requireCluster(WHO, AclOperation.ALTER))
