@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.NodeJmx;
 import io.gregor.itest.Timed;
+import io.gregor.itest.shipped.Operator;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -267,6 +270,30 @@ class QuotasIT {
 
     private static ThrottledClient paced(AbstractRequest request) {
         return new ThrottledClient(node.port(), request, Duration.ofSeconds(7), Duration.ofSeconds(MEASURED_SECONDS));
+    }
+
+    @Test
+    void theStatusNamesTheQuotaThatStopsAProducerButNotOneThatShapesIt() throws Exception {
+        Operator operator = new Operator(home);
+        try (RawClient shaped = RawClient.connect(node.port());
+                RawClient stopped = RawClient.connect(node.port())) {
+            operator.run("quota:set --client itest producer_byte_rate=" + BYTES_PER_SECOND / 10);
+            shaped.call(produce(BYTES_PER_SECOND), 1);
+            assertThat(operator.run("cluster:status")).startsWith("healthy");
+
+            operator.run("quota:set --client itest producer_byte_rate=1000");
+            stopped.call(produce(BYTES_PER_SECOND), 1);
+            String status = node.shell("cluster:status --all").output();
+            Matcher line = Pattern.compile(
+                            "since change (\\S+): producer_byte_rate stops client.id=itest .* (change:undo \\1)")
+                    .matcher(status);
+            assertThat(line.find()).as(status).isTrue();
+
+            operator.run(line.group(2));
+            await().atMost(SOON).untilAsserted(() -> operator.run("cluster:status"));
+        } finally {
+            unset(RAW, "producer_byte_rate");
+        }
     }
 
     private static AbstractRequest produce(int bytes) {
