@@ -161,14 +161,19 @@ class OperatedNodeIT {
         assertThat(ShellSocket.call(home, "config:reload").output()).contains("applied");
         assertThat(certificateOf(https)).isEqualTo(TestCertificates.server().certificate());
 
+        TestCertificates.expiringServer().pem(store);
+        assertThat(ShellSocket.call(home, "cluster:status").output()).contains("listener=HTTPS expires in");
+
         TestKey renewed = TestCertificates.server(2);
         renewed.pem(store);
+        assertThat(ShellSocket.call(home, "cluster:status").output()).doesNotContain("listener=HTTPS");
         assertThat(certificateOf(https)).isEqualTo(renewed.certificate());
 
         Files.writeString(store, "half written");
         assertThat(certificateOf(https)).isEqualTo(renewed.certificate());
 
         assertThat(ShellSocket.call(home, "config:set " + KEY + HTTP).output()).contains("applied");
+        assertThat(ShellSocket.call(home, "certificate:list").output()).doesNotContain("HTTPS");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gregor.http;
 
 import com.sun.net.httpserver.HttpHandler;
+import io.gregor.http.internal.HttpsCertificates;
 import io.gregor.http.internal.OpenListeners;
 import io.gregor.http.internal.Routes;
 import io.gregor.internal.change.NodeReconfigurable;
@@ -8,6 +9,7 @@ import io.gregor.internal.http.HttpListeners;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
+import io.gregor.internal.security.Certificates;
 import io.gregor.shared.services.ServiceRegistrations;
 import java.net.URI;
 import java.util.List;
@@ -41,6 +43,7 @@ public final class NodeHttpListeners implements HttpListeners {
     void start() {
         EngineThread.run(() -> listeners.follow(config));
         services.add(NodeReconfigurable.class, listeners);
+        services.add(Certificates.class, new HttpsCertificates(listeners));
     }
 
     @Reference(

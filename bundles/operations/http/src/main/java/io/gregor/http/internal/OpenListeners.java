@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,8 @@ public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(OpenListeners.class);
 
     private final Routes routes;
+    private final CertificateBean bean = new CertificateBean(
+            () -> servedCertificate().map(ServerCertificate::rows).orElse(List.of()));
 
     /** By the configured address. */
     @GuardedBy("this")
@@ -46,6 +49,11 @@ public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
     /** The bound addresses. */
     public List<URI> addresses() {
         return addresses;
+    }
+
+    /** Empty unless an https listener is open. */
+    Optional<ServerCertificate> servedCertificate() {
+        return Optional.ofNullable(certificate).filter(any -> addresses.stream().anyMatch(OpenListeners::isSecure));
     }
 
     /** Closes the listeners that the settings no longer name, and opens the missing ones. */
@@ -68,6 +76,11 @@ public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
             }
         }
         addresses = open.values().stream().map(HttpListener::address).toList();
+        if (servedCertificate().isPresent()) {
+            bean.show(config);
+        } else {
+            bean.hide();
+        }
     }
 
     private HttpListener open(URI address, NodeConfig config) throws IOException {
@@ -140,5 +153,6 @@ public final class OpenListeners implements NodeReconfigurable, AutoCloseable {
         addresses = List.of();
         open.values().forEach(HttpListener::close);
         open.clear();
+        bean.hide();
     }
 }
