@@ -7,6 +7,7 @@ import io.gregor.internal.replication.Replicas;
 import io.gregor.prometheus.internal.Lag;
 import io.gregor.prometheus.internal.LagReader;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
@@ -52,9 +53,13 @@ public final class CoordinatedGroups {
         return read(LIMIT, LagReader::read);
     }
 
-    /** The same for the topics that members are reading. */
-    Lag lagOfMembers() {
-        return read(STATUS_LIMIT, LagReader::readOfMembers);
+    /** The same for the topics that members are reading, and for these further groups. */
+    Lag lagOfMembers(Set<String> visitors) {
+        return read(STATUS_LIMIT, (reader, maxBytes) -> reader.readOfMembers(maxBytes, visitors));
+    }
+
+    int leader(TopicPartition partition) {
+        return replicas.leader(partition).leaderId();
     }
 
     private Lag read(Duration limit, BiFunction<LagReader, Long, Lag> how) {

@@ -19,7 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -201,6 +205,65 @@ class PlantedFaultsIT {
             member.commitSync(Map.of(orders, new OffsetAndMetadata(4)));
             assertThat(operator.status().output()).doesNotContain("stuck");
         }
+    }
+
+    /** The sound group has a partition on each broker, so that its coordinator must ask other leaders too. */
+    @Test
+    void groupThatReturnsToOneOffsetBesideOneBeforeAbortedRecords() {
+        TopicPartition poisoned = cluster.topics().create("poisoned", 1).get(0);
+        List<TopicPartition> aborted = cluster.topics().create("aborted", 3);
+        cluster.clients().write(poisoned, List.of("a", "poison", "b", "c"));
+        abortARecordInEach(aborted);
+        try (var sound = cluster.clients().consumer("group.id=sound", "enable.auto.commit=false")) {
+            sound.subscribe(List.of("aborted"));
+            soon().until(() -> sound.poll(Duration.ofMillis(100)) != null
+                    && !sound.assignment().isEmpty());
+            aborted.forEach(one -> sound.commitSync(Map.of(one, new OffsetAndMetadata(0))));
+            soon().atMost(Duration.ofMinutes(4))
+                    .pollInterval(Duration.ofSeconds(10))
+                    .until(() -> {
+                        giveUpAtThePoison(poisoned);
+                        return operator.status().output().contains("group=crashing");
+                    });
+
+            assertThat(operator.follow("warning - group=crashing is stuck: its members come and go"))
+                    .containsPattern("poisoned +0 +1 +4 +3");
+            assertThat(operator.status().output()).doesNotContain("group=sound");
+        }
+        operator.run(1, "topic:delete poisoned --yes --force");
+    }
+
+    private static void abortARecordInEach(List<TopicPartition> partitions) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", "aborts");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            partitions.forEach(one -> producer.send(new ProducerRecord<>(one.topic(), one.partition(), null, "no")));
+            producer.flush();
+            producer.abortTransaction();
+        }
+    }
+
+    private static void giveUpAtThePoison(TopicPartition partition) {
+        try (var member = cluster.clients()
+                .consumer("group.id=crashing", "group.protocol=consumer", "enable.auto.commit=false")) {
+            member.subscribe(List.of(partition.topic()));
+            soon().until(() -> member.poll(Duration.ofMillis(100)) != null
+                    && !member.assignment().isEmpty());
+            member.commitSync(Map.of(partition, new OffsetAndMetadata(1)));
+        }
+    }
+
+    @Test
+    void deletedFolder() throws IOException {
+        TopicPartition lost = cluster.topics().create("lost", Cluster.BROKERS);
+        cluster.clients().write(lost, List.of("a"));
+        for (Path disk : cluster.spec(1).logDirs()) {
+            Utils.delete(disk.resolve(lost.toString()).toFile());
+        }
+        assertThat(operator.follow("critical 1 a partition's folder has been deleted"))
+                .contains("lost");
+        cluster.stop(1);
     }
 
     @Test

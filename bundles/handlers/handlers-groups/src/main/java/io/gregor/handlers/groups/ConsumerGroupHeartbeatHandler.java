@@ -8,6 +8,7 @@ import io.gregor.handlers.groups.internal.SubscribedTopics;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.status.GroupJoins;
 import io.gregor.shared.request.AsyncResponses;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -17,9 +18,12 @@ import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** ConsumerGroupHeartbeat (KIP-848): a member joins, stays in or leaves a consumer group. */
 @Component
@@ -28,6 +32,9 @@ public final class ConsumerGroupHeartbeatHandler implements RequestHandler {
     private final GroupCoordinator coordinator;
     private final Authorization authorization;
     private final RebalanceProtocol protocol;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable GroupJoins joins;
 
     @Activate
     public ConsumerGroupHeartbeatHandler(
@@ -53,6 +60,11 @@ public final class ConsumerGroupHeartbeatHandler implements RequestHandler {
             request.respond(
                     new ConsumerGroupHeartbeatResponseData().setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
         } else {
+            GroupJoins watch =
+                    data.memberEpoch() == ConsumerGroupHeartbeatRequest.JOIN_GROUP_MEMBER_EPOCH ? joins : null;
+            if (watch != null && data.subscribedTopicNames() != null) {
+                watch.joined(data.groupId(), data.subscribedTopicNames());
+            }
             AsyncResponses.sendMessage(request, coordinator.consumerGroupHeartbeat(context, data));
         }
     }

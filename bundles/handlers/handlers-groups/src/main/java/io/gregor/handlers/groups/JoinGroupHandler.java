@@ -3,7 +3,9 @@ package io.gregor.handlers.groups;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
+import io.gregor.handlers.groups.internal.SubscribedTopics;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.status.GroupJoins;
 import io.gregor.shared.request.AsyncResponses;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
@@ -13,9 +15,12 @@ import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.JoinGroupResponse;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** JoinGroup (classic protocol): responds when the join phase of the rebalance completes. */
 @Component
@@ -25,6 +30,9 @@ public final class JoinGroupHandler implements RequestHandler {
 
     private final GroupCoordinator coordinator;
     private final Authorization authorization;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable GroupJoins joins;
 
     @Activate
     public JoinGroupHandler(
@@ -44,6 +52,10 @@ public final class JoinGroupHandler implements RequestHandler {
                 body.data().groupId())) {
             request.respondError(Errors.GROUP_AUTHORIZATION_FAILED.exception());
             return;
+        }
+        GroupJoins watch = joins;
+        if (watch != null) {
+            watch.joined(body.data().groupId(), SubscribedTopics.of(body.data()));
         }
         CompletableFuture<JoinGroupResponseData> joined = coordinator.joinGroup(
                 request.context(), body.data(), request.local().bufferSupplier());

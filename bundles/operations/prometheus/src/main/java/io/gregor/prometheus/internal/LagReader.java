@@ -94,23 +94,35 @@ public final class LagReader {
      * @param maxBytes the heap for the series; a group is reported whole or not at all
      */
     public Lag read(long maxBytes) {
-        return read(maxBytes, List.of(), (members, topic) -> true);
+        return read(maxBytes, List.of(), Set.of(), (members, topic) -> true);
     }
 
-    /** Like {@link #read}, without the groups that have no members, and the topics that a group no longer reads. */
-    public Lag readOfMembers(long maxBytes) {
-        return read(maxBytes, WITH_MEMBERS, (members, topic) -> members.filter(known -> known.mayRead(topic))
-                .isPresent());
+    /**
+     * Like {@link #read}, without the groups that have no members, and the topics that a group's members no longer read.
+     *
+     * @param visitors groups that it reads even without members
+     */
+    public Lag readOfMembers(long maxBytes, Set<String> visitors) {
+        return read(maxBytes, WITH_MEMBERS, visitors, (members, topic) -> members.filter(known -> known.count() > 0)
+                .map(known -> known.mayRead(topic))
+                .orElse(true));
     }
 
-    private Lag read(long maxBytes, List<String> states, BiPredicate<Optional<GroupMembers>, String> isWanted) {
+    private Lag read(
+            long maxBytes,
+            List<String> states,
+            Set<String> further,
+            BiPredicate<Optional<GroupMembers>, String> isWanted) {
         ListGroupsResponseData listed = await(coordinator.listGroups(
                 context(ApiKeys.LIST_GROUPS),
                 new ListGroupsRequestData().setTypesFilter(TYPES).setStatesFilter(states)));
         if (listed == null) {
             return Lag.NONE;
         }
-        List<ListedGroup> groups = listed.groups().stream().sorted(ACTIVE_FIRST).toList();
+        Map<String, ListedGroup> byId = new HashMap<>();
+        further.forEach(id -> byId.put(id, new ListedGroup().setGroupId(id).setGroupState("Empty")));
+        listed.groups().forEach(group -> byId.put(group.groupId(), group));
+        List<ListedGroup> groups = byId.values().stream().sorted(ACTIVE_FIRST).toList();
         List<OffsetFetchResponseGroup> offsets = offsetsThatFit(groups, maxBytes);
         Set<String> reported =
                 offsets.stream().map(OffsetFetchResponseGroup::groupId).collect(Collectors.toSet());

@@ -1,9 +1,13 @@
 package io.gregor.handlers.groups.internal;
 
 import io.gregor.internal.dispatch.Authorization;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.protocol.types.SchemaException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
@@ -21,5 +25,24 @@ public final class SubscribedTopics {
         return authorization
                 .allowed(who, AclOperation.DESCRIBE, ResourceType.TOPIC, subscribed, name -> name)
                 .containsAll(subscribed);
+    }
+
+    /**
+     * Returns the topics that a member of a classic group subscribes to. A client has written these bytes, so they may be
+     * anything. It reads them as the first version, because later ones only add fields, which some clients leave out.
+     */
+    public static List<String> of(JoinGroupRequestData join) {
+        if (!ConsumerProtocol.PROTOCOL_TYPE.equals(join.protocolType())
+                || join.protocols().isEmpty()) {
+            return List.of();
+        }
+        try {
+            ByteBuffer bytes =
+                    ByteBuffer.wrap(join.protocols().iterator().next().metadata());
+            ConsumerProtocol.deserializeVersion(bytes);
+            return ConsumerProtocol.deserializeSubscription(bytes, (short) 0).topics();
+        } catch (SchemaException unreadable) {
+            return List.of();
+        }
     }
 }

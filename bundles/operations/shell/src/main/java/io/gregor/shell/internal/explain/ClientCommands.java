@@ -9,6 +9,8 @@ import io.gregor.internal.shell.Need;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.rules.Durations;
 import io.gregor.shared.network.AddressRanges;
+import io.gregor.shared.outcome.UnreadRecords;
+import io.gregor.shared.outcome.UnreadRecords.Offset;
 import io.gregor.shared.payload.JsonPayload;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.brokers.ClusterAccess;
@@ -165,7 +167,18 @@ public final class ClientCommands implements CommandSet, PeerOperation {
     private List<GroupOffsets> offsets(Set<String> groups, Caller caller) {
         Predicate<String> isWanted =
                 group -> groups.contains(group) && caller.may(AclOperation.DESCRIBE, ResourceType.GROUP, group);
-        return cluster.with(calls -> new Groups(calls, isWanted).offsets());
+        return cluster.with(calls -> new Groups(calls, isWanted).offsets()).stream()
+                .map(group -> RealLag.of(group, this::exhausted))
+                .toList();
+    }
+
+    private Set<Offset> exhausted(Set<Offset> offsets) {
+        Replicas known = replicas;
+        Peers current = peers;
+        return known == null || current == null
+                ? Set.of()
+                : UnreadRecords.noneAfter(
+                        offsets, partition -> known.leader(partition).leaderId(), current);
     }
 
     @Override

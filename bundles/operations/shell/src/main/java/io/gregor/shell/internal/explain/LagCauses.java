@@ -141,7 +141,22 @@ record LagCauses(ClusterWatch.Result seen, Names names) {
                         seen.groups().stream()
                                 .flatMap(this::standing)
                                 .map(what -> what + "; `--for 3m` tells whether it is stuck or only busy"))
-                .findFirst();
+                .findFirst()
+                .or(this::nothingToRead);
+    }
+
+    private Optional<String> nothingToRead() {
+        List<Partition> all = seen.groups().stream().flatMap(this::watched).toList();
+        return !all.isEmpty() && all.stream().allMatch(LagCauses::isAtItsEnd)
+                ? Optional.of(
+                        "its group has read every record, and no new one has arrived; a lag that `group:lag` still"
+                                + " shows consists of dead letters, markers or aborted records")
+                : Optional.empty();
+    }
+
+    private static boolean isAtItsEnd(Partition one) {
+        return one.advance() == 0
+                && one.after().end() == Math.max(0, one.after().committed());
     }
 
     /** Advises further consumers only if some member has several partitions that lag. */

@@ -83,6 +83,14 @@ class ProgressCausesTest {
         assertThat(explain()).contains(NONE).doesNotContain("lag=");
     }
 
+    @Test
+    void theApplicationIsNotBlamedIfItHasReadEverything() {
+        fetch(5, USUAL_LIMIT, 5, 0);
+        group(10, 1, "5/5 5/5; -1/0 -1/0");
+
+        assertThat(explain()).contains(NONE, "has read every record").doesNotContain("application");
+    }
+
     /** Each partition is COMMITTED/END at the beginning and at the end. */
     @ParameterizedTest
     @CsvSource({

@@ -1,0 +1,53 @@
+package io.gregor.shared.outcome;
+
+import io.gregor.internal.cluster.Peers;
+import io.gregor.shared.payload.JsonPayload;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Asks the leaders whether records follow committed offsets. A lag does not prove it, because dead letters, markers and
+ * aborted records have offsets too, and some clients commit only the offset after their last record. Immutable.
+ */
+public final class UnreadRecords {
+    /** The operation of a leader. It returns those of the offsets that no record follows. */
+    public static final String OPERATION = "log.exhausted";
+
+    private static final Duration LIMIT = Duration.ofSeconds(3);
+
+    /** A committed offset. Nodes send it to each other, so the names of its components stay. */
+    public record Offset(String topic, int partition, long offset) {
+        public TopicPartition topicPartition() {
+            return new TopicPartition(topic, partition);
+        }
+    }
+
+    /** The payload and the result of the operation. */
+    public record Offsets(List<Offset> offsets) {}
+
+    private UnreadRecords() {}
+
+    /** Returns the offsets that no record follows, without those whose leader does not say so in time. Blocks. */
+    public static Set<Offset> noneAfter(
+            Collection<Offset> offsets, ToIntFunction<TopicPartition> leaders, Peers peers) {
+        List<CompletableFuture<List<Offset>>> answers = offsets.stream()
+                .collect(Collectors.groupingBy(one -> leaders.applyAsInt(one.topicPartition())))
+                .entrySet()
+                .stream()
+                .map(led -> peers.call(led.getKey(), OPERATION, JsonPayload.write(new Offsets(led.getValue())), LIMIT)
+                        .thenApply(
+                                bytes -> JsonPayload.read(bytes, Offsets.class).offsets())
+                        .exceptionally(silent -> List.of()))
+                .toList();
+        Set<Offset> found = new HashSet<>();
+        answers.forEach(answer -> found.addAll(answer.join()));
+        return found;
+    }
+}
