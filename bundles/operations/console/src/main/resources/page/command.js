@@ -4,7 +4,7 @@ import {change, may} from './api.js';
 import {h, render} from './dom.js';
 import {firstValues, inputs, valuesOf} from './fields.js';
 import {commandLine} from './format.js';
-import {differences} from './parts.js';
+import {differences, warningBoxes} from './parts.js';
 
 const dialog = document.getElementById('command');
 
@@ -96,7 +96,7 @@ async function requireUnchanged(fields, load) {
   }
 }
 
-const warningsOf = result => result.warnings?.map(warning => h('p.problem.warn', warning.warning ?? warning));
+const warningsOf = result => warningBoxes(result.warnings?.map(warning => warning.warning ?? warning) ?? []);
 
 function report({running, error, result, asks}, draw) {
   if (running) return h('p.note', 'Running… It goes on if you close this.');

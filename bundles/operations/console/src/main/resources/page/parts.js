@@ -112,3 +112,10 @@ const ofList = ({before, after}) => [
 /** The keys of a change with their values before and after, which are texts or lists. */
 export const differences = changes =>
   h('dl.differences', changes.map(one => [h('dt', one.key), h('dd', Array.isArray(one.after) ? ofList(one) : ofText(one))]));
+
+/** A box for each warning. An indented one names a client, and goes into the box of the warning above it. */
+export function warningBoxes(warnings) {
+  const groups = [];
+  warnings.forEach(line => (line.startsWith('  ') && groups.length > 0 ? groups.at(-1).push(line.trim()) : groups.push([line])));
+  return groups.map(([first, ...clients]) => h('div.problem.warn', first, clients.length > 0 && h('ul', clients.map(line => h('li', line)))));
+}

@@ -91,7 +91,7 @@ class LockOutsIT {
         try (JavaLogin checkout = JavaLogin.at(port, "checkout", checkout()).orElseThrow()) {
             assertThat(run("config:set " + key + "=" + other + " --dry-run"))
                     .contains("warning: 1 client " + LACKS, CHECKOUT + "on broker 1");
-            assertThat(run("config:set ssl.truststore.location=" + other + " --cluster --dry-run"))
+            assertThat(run("listener:set APPS ssl.truststore.location=" + other + " --cluster --dry-run"))
                     .containsOnlyOnce(CHECKOUT);
             assertThat(node.gregorShell("state:diff " + state).output())
                     .contains("# warning: 1 client " + LACKS, CHECKOUT)

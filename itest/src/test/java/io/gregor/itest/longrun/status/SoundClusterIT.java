@@ -9,6 +9,7 @@ import io.gregor.itest.Background;
 import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.ClusterClients;
+import io.gregor.itest.cluster.ExternalListener;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.Waits;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Under a light load with transactions and both kinds of groups, the status reports a rolling restart and nothing else. */
+/** Under a light load with transactions, both kinds of groups and {@link Nuisances}, the status reports a rolling restart and nothing else. */
 @LongRun(property = "gregor.it.status.minutes", inGroup = "10")
 class SoundClusterIT {
     /** A busy machine is slow for no reason of the restart. */
@@ -36,17 +37,24 @@ class SoundClusterIT {
     private volatile boolean isOver;
 
     @Test
-    void reportsTheRestartAndNothingElse(@TempDir Path folder) {
-        try (Cluster cluster = new Cluster(
-                folder, Cluster.BROKERS, spec -> new GregorNode(spec.with(NightShift.SETTINGS)).supervised())) {
+    void reportsTheRestartAndNothingElse(@TempDir Path folder) throws IOException {
+        try (Cluster cluster = new Cluster(folder, Cluster.BROKERS, spec -> new GregorNode(
+                        spec.with(NightShift.SETTINGS).with(ExternalListener.PROVIDER))
+                .supervised())) {
             cluster.start();
             cluster.topics().create("orders", 6);
             cluster.topics().create("quiet", 1);
             NightShift operator = new NightShift(cluster);
             operator.awaitQuiet();
             operator.run(1, "plugin:enable balance --cluster");
+            operator.run(1, "plugin:enable contracts --cluster");
+            cluster.topics().create("checked", 3);
+            operator.run(1, "contract:set checked --rule 'value.amount > 0'");
+            int base = ExternalListener.freeBase();
+            operator.run(1, new ExternalListener(cluster, folder.resolve("external")).add(base));
             operator.awaitQuiet();
             var load = Background.supply(() -> load(cluster.clients()));
+            var nuisances = Background.supply(() -> new Nuisances(base).until(() -> isOver));
             Instant began = Instant.now();
             try {
                 watch(cluster, () -> Instant.now().isAfter(began.plus(length.dividedBy(10))));
@@ -59,6 +67,7 @@ class SoundClusterIT {
                 seen.forEach((line, times) -> System.out.println(times + " times: " + line));
             }
             assertThat(Waits.get(load)).isGreaterThan(length.toSeconds());
+            assertThat(Waits.get(nuisances)).as("rejected records").isGreaterThan(length.toMinutes());
             assertThat(seen.keySet())
                     .containsExactly(
                             "a rolling restart is running, and has reached node 1",

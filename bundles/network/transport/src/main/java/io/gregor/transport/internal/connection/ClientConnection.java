@@ -8,6 +8,7 @@ import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.Mailbox;
 import io.gregor.transport.internal.limits.ExcessConnections;
 import io.gregor.transport.internal.limits.IdleWheel;
+import io.gregor.transport.internal.login.ConnectionLogin;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.net.InetAddress;
@@ -77,7 +78,8 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         this.frames = new FrameReader(
                 transport.maxRequestBytes(), transport.memory(), transport.frameBuffers(), this::memoryGranted);
         this.traffic = traffic;
-        this.login = new ConnectionLogin(transport.clients(), this);
+        this.login = new ConnectionLogin(
+                transport.clients(), this, parts.channel(), parts.accepted().socket());
         this.owner = owner;
         parts.mailbox().receiver(this::wake);
     }

@@ -31,7 +31,8 @@ record LoginReader(Chains chains) {
                 .collect(Collectors.joining(" and "));
     }
 
-    Login read(Login.Client client, int port, ListenerChannels channels, SecureChannel channel) {
+    Login read(Login.Client client, int port, SecureChannel channel) {
+        ListenerChannels channels = channel.channels();
         return new Login(
                 client,
                 channels.listener().value(),

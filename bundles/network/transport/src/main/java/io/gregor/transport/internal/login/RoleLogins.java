@@ -10,7 +10,6 @@ import io.gregor.internal.login.LoginJudge;
 import io.gregor.internal.login.RememberedLogin;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.request.Connection;
-import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +64,7 @@ public final class RoleLogins {
     }
 
     /** Whether a request shows that its client has got in. Health checks and clients of another protocol send the others too. */
-    public boolean provesLogin(short apiKey, String clientId) {
+    boolean provesLogin(short apiKey, String clientId) {
         if (apiKey == ApiKeys.API_VERSIONS.id) {
             return role == Role.CONTROLLER && Login.Client.nodeOf(clientId).isPresent();
         }
@@ -73,8 +72,8 @@ public final class RoleLogins {
     }
 
     /** Remembers how a connection has got in, and returns that. Returns null for the traffic between nodes. Processor thread. */
-    public @Nullable Login add(
-            Connection connection, String clientId, int port, ListenerChannels channels, SecureChannel channel) {
+    @Nullable
+    Login add(Connection connection, String clientId, int port, SecureChannel channel) {
         if (connection.isPrivileged() && OF_NODES.matcher(clientId).matches()) {
             return null;
         }
@@ -83,16 +82,16 @@ public final class RoleLogins {
                 NodeEvents.bounded(channel.principalName()),
                 clientId,
                 connection.clientAddress().getHostAddress());
-        return memory.add(reader.read(client, port, channels, channel), time.milliseconds());
+        return memory.add(reader.read(client, port, channel), time.milliseconds());
     }
 
     /** Notes the end of a connection that has got in. */
-    public void closed(Login login) {
+    void closed(Login login) {
         memory.seen(login, time.milliseconds());
     }
 
     /** Notes the end of a connection that has tried to get in, and has not. */
-    public void failed(Connection connection, SecureChannel channel) {
+    void failed(Connection connection, SecureChannel channel) {
         memory.failed(
                 connection.listener().value(),
                 connection.clientAddress().getHostAddress(),

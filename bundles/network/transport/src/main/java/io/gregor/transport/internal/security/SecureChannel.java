@@ -97,6 +97,11 @@ public final class SecureChannel {
                         lastNs));
     }
 
+    /** The listener's security when the connection was opened. */
+    public ListenerChannels channels() {
+        return channels;
+    }
+
     public TransportLayer layer() {
         return layer;
     }

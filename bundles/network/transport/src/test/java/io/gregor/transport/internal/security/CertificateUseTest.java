@@ -1,11 +1,11 @@
 package io.gregor.transport.internal.security;
 
-import io.gregor.shared.tls.HostNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.PresentedCertificates;
+import io.gregor.shared.tls.HostNames;
 import io.gregor.testing.FakeNodeConfig;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,16 +2,13 @@ package io.gregor.cluster.internal.rollout;
 
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
-import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.rollout.Candidate;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.shared.keys.ListenerLayoutKeys;
-import io.gregor.shared.login.LockOutText;
 import io.gregor.shared.secrets.SecretKeys;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -21,7 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,19 +71,17 @@ public final class SettingRollouts implements RolloutKind {
     @Override
     public Candidate prepare(Change change, RolloutTerms terms) {
         Defaults defaults = new Defaults(new TreeMap<>(change.content()), terms.who());
-        defaults.lockedOut = defaults.store(true);
+        defaults.store(true);
         return defaults;
     }
 
-    /** The values on one node. Handed from thread to thread. */
+    /** The values on one node. Immutable. */
     private final class Defaults implements Candidate {
         private final Map<String, String> values;
         private final String who;
         private final NodeConfig before = live.current();
         private final Map<String, String> ofCluster = live.stored(Scope.CLUSTER);
         private final Map<String, String> ofNode = live.stored(Scope.NODE);
-
-        private List<KnownClient> lockedOut = List.of();
 
         Defaults(Map<String, String> values, String who) {
             this.values = values;
@@ -103,14 +97,11 @@ public final class SettingRollouts implements RolloutKind {
         @Override
         public String effect() {
             return values.keySet().stream()
-                            .map(key -> ofNode.containsKey(key)
-                                    ? "keeps its own " + key + "=" + shown(key, ofNode.get(key))
-                                            + " until config:unset deletes it there"
-                                    : key + " " + previous(key) + " -> " + shown(key, values.get(key)))
-                            .collect(Collectors.joining(", "))
-                    + LockOutText.warnings(lockedOut, Time.SYSTEM.milliseconds()).stream()
-                            .map(line -> "; " + LockOutText.line(line).strip())
-                            .collect(Collectors.joining());
+                    .map(key -> ofNode.containsKey(key)
+                            ? "keeps its own " + key + "=" + shown(key, ofNode.get(key))
+                                    + " until config:unset deletes it there"
+                            : key + " " + previous(key) + " -> " + shown(key, values.get(key)))
+                    .collect(Collectors.joining(", "));
         }
 
         private String previous(String key) {
@@ -163,14 +154,13 @@ public final class SettingRollouts implements RolloutKind {
             }
         }
 
-        /** Returns the clients that it locks out of this node. */
-        private List<KnownClient> store(boolean isDryRun) {
+        private void store(boolean isDryRun) {
             Map<String, @Nullable String> proposed = new TreeMap<>();
             values.forEach(proposed::put);
-            LiveConfig.Outcome outcome = live.change(
+            ApiError error = live.change(
                             new LiveConfig.Proposal(who, RolloutJournal.SOURCE, Scope.CLUSTER, proposed, isDryRun))
-                    .join();
-            ApiError error = outcome.error();
+                    .join()
+                    .error();
             if (!isDryRun && error.is(Errors.REQUEST_TIMED_OUT)) {
                 throw new IllegalArgumentException(
                         "the controller did not confirm the cluster default, and may still store it for all nodes; check with config:show");
@@ -178,7 +168,6 @@ public final class SettingRollouts implements RolloutKind {
             if (error.isFailure()) {
                 throw new IllegalArgumentException(error.messageWithFallback());
             }
-            return outcome.lockedOut();
         }
     }
 }

@@ -127,12 +127,9 @@ public final class ChangeSubmitter {
             StepPlan plan = StepPlan.of(proposal, current());
             if (plan.steps().size() > 1) {
                 Journal present = LateServices.require(journal, "the journal is not open");
-                return onAllBrokers(
-                        call,
-                        proposal.scope(),
-                        plan.steps().get(0).values(),
-                        proposal.values(),
-                        () -> new StepwiseChange(live(), changeProgress(call)).apply(plan, edit.preview(), present));
+                return onAllBrokers(call, plan.steps().get(0).values(), proposal.values(), () -> new StepwiseChange(
+                                live(), changeProgress(call))
+                        .apply(plan, edit.preview(), present));
             }
         }
         LiveConfig config = live();
@@ -145,14 +142,12 @@ public final class ChangeSubmitter {
         warnings.addAll(edit.lostPasswords());
         List<String> ofRegistry = confirmRegistry(call, proposal.values());
         warnings.addAll(ofRegistry);
-        Details result =
-                onAllBrokers(call, proposal.scope(), proposal.values(), proposal.values(), () -> changeProgress(call)
-                        .until(
-                                config.change(unlessOvertaken(proposal, edit)),
-                                proposal.isDryRun(),
-                                number -> edit.preview(),
-                                () -> effect.inKafkasKeys(edit.change())
-                                        .verdict(config.current(), config.notApplied())));
+        Details result = onAllBrokers(call, proposal.values(), proposal.values(), () -> changeProgress(call)
+                .until(
+                        config.change(unlessOvertaken(proposal, edit)),
+                        proposal.isDryRun(),
+                        number -> edit.preview(),
+                        () -> effect.inKafkasKeys(edit.change()).verdict(config.current(), config.notApplied())));
         return warnings.isEmpty() ? result : result.withWarnings(warnings).losing(ofRegistry);
     }
 
@@ -190,16 +185,13 @@ public final class ChangeSubmitter {
      */
     private Details onAllBrokers(
             Invocation call,
-            LiveConfig.Scope scope,
             Map<String, @Nullable String> first,
             Map<String, @Nullable String> last,
             Supplier<Details> change) {
-        if (last.keySet().stream().anyMatch(ListenerLayoutKeys::isOfCluster)) {
-            return lockOuts.addTo(listeners.change(call, first, last, change), call.caller());
-        }
-        return lockOuts.addTo(
-                scope == LiveConfig.Scope.CLUSTER ? listeners.changeDefaults(call, first, change) : change.get(),
-                call.caller());
+        Details result = last.keySet().stream().anyMatch(ListenerLayoutKeys::isOfCluster)
+                ? listeners.change(call, first, last, change)
+                : change.get();
+        return lockOuts.addTo(result, call.caller());
     }
 
     /** Changes cluster defaults for a plugin's command. Its user must not have the node resolve a variable. */
@@ -242,12 +234,7 @@ public final class ChangeSubmitter {
         }
         List<String> ofRegistry = confirmRegistry(call, restored);
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
-        LiveConfig.Scope scope = journal().stream()
-                .filter(one -> one.number() == number)
-                .map(JournalEntry::scope)
-                .findFirst()
-                .orElse(LiveConfig.Scope.NODE);
-        return onAllBrokers(call, scope, restored, restored, () -> changeProgress(call)
+        return onAllBrokers(call, restored, restored, () -> changeProgress(call)
                         .until(
                                 config.undo(number, caller.user(), caller.source(), isDryRun),
                                 isDryRun,

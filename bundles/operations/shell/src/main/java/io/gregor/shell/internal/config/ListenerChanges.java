@@ -25,9 +25,6 @@ public interface ListenerChanges {
             Map<String, @Nullable String> last,
             Supplier<Details> change);
 
-    /** Makes a change of other cluster defaults. If they can lock clients out, all brokers say whom. */
-    Details changeDefaults(Invocation call, Map<String, @Nullable String> values, Supplier<Details> change);
-
     /** Whether a command has {@code --cluster}. Refuses {@code --skip} without it. */
     static boolean isForCluster(Invocation call) {
         if (call.has("--skip") && !call.has("--cluster")) {

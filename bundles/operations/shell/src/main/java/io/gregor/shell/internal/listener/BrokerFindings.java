@@ -10,59 +10,43 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** What the brokers have found when they prepared a change. Owned by the thread that runs the command. */
 final class BrokerFindings {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> losses = new LinkedHashSet<>();
     private final List<KnownClient> lockedOut = new ArrayList<>();
-    private final Set<Integer> silent = new TreeSet<>();
-
-    /** Whether a change of these keys can keep a client from getting in. */
-    static boolean canLockOut(Collection<String> keys) {
-        return keys.stream()
-                .anyMatch(key -> ListenerLayoutKeys.contain(key)
-                        || key.startsWith("ssl.")
-                        || key.startsWith("sasl.")
-                        || ListenerKey.of(ListenerLayoutKeys.expanded(key))
-                                .filter(own ->
-                                        ListenerOption.of(own.setting()).effect() == ListenerOption.Effect.SECURITY)
-                                .isPresent());
-    }
+    private final Set<Integer> older = new TreeSet<>();
 
     void add(int broker, ListenerCall.Released released) {
         released.warnings().forEach(line -> warnings.add(Printable.of(line)));
         Objects.requireNonNullElse(released.losses(), List.<String>of())
                 .forEach(line -> losses.add(Printable.of(line)));
-        Optional.ofNullable(released.lockedOut()).ifPresentOrElse(lockedOut::addAll, () -> addSilent(broker));
+        Optional.ofNullable(released.lockedOut()).ifPresentOrElse(lockedOut::addAll, () -> older.add(broker));
     }
 
-    /** Notes a broker that has not said whom it would lock out. */
-    void addSilent(int broker) {
-        silent.add(broker);
-    }
-
-    /** Adds the warnings that the output does not have yet. This broker has prepared the change twice. */
-    Details withWarnings(Details result) {
+    /** Adds them to the output of a change of these keys. That has this broker's warnings already, which has prepared it twice. */
+    Details addTo(Details result, Collection<String> keys) {
         result.warnings().forEach(warnings::remove);
         losses.retainAll(warnings);
-        return result.withWarnings(List.copyOf(warnings)).losing(List.copyOf(losses));
+        if (!older.isEmpty() && keys.stream().anyMatch(BrokerFindings::canLockOut)) {
+            warnings.add("broker=" + older.stream().map(String::valueOf).collect(Collectors.joining(","))
+                    + " runs release 0.4, and cannot say whom the change locks out");
+        }
+        return result.withWarnings(List.copyOf(warnings))
+                .losing(List.copyOf(losses))
+                .lockingOut(lockedOut);
     }
 
-    Details withLockOuts(Details result, Map<String, @Nullable String> values) {
-        if (!silent.isEmpty() && canLockOut(values.keySet())) {
-            result.withWarnings(
-                    List.of(
-                            "broker=" + silent.stream().map(String::valueOf).collect(Collectors.joining(","))
-                                    + " cannot say whom the change locks out: it is away, cannot apply the change, or runs a release before 0.5"));
-        }
-        return result.lockingOut(lockedOut);
+    /** Whether it is a listener's address, its protocol or a setting of its security. */
+    private static boolean canLockOut(String key) {
+        return ListenerKey.of(ListenerLayoutKeys.expanded(key))
+                .map(own -> ListenerOption.of(own.setting()).effect() == ListenerOption.Effect.SECURITY)
+                .orElse(true);
     }
 }

@@ -54,8 +54,10 @@ public final class CertificateCommands implements CommandSet {
             readOnly = true,
             console = Need.DESCRIBE,
             httpOptions = "--clients")
-    @JsonNames(
-            "listener store alias subject issuer serial untilMs leftMs source readMs problem clientId address seenMs")
+    @JsonNames({
+        "listener store alias subject issuer serial untilMs leftMs source readMs problem",
+        "--clients: listener subject issuer serial untilMs leftMs clientId address seenMs"
+    })
     public Table list(Invocation call) {
         return call.has("--clients") ? clients.certificates(call.from(0)) : list(call.from(0));
     }

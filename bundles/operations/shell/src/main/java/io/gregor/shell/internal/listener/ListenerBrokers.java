@@ -91,27 +91,6 @@ public final class ListenerBrokers {
     }
 
     /**
-     * Has the other brokers try cluster defaults that this one alone decides on, and then makes the change. Its output has the clients
-     * that they would lock out.
-     */
-    public Details changeDefaults(Map<String, @Nullable String> values, Supplier<Details> change) {
-        String id = Uuid.randomUuid().toString();
-        Replies<ListenerCall.Planned> plans = call(
-                ids,
-                new ListenerCall(ListenerCall.Step.PREPARE, id, values),
-                ListenerCall.Planned.class,
-                LIST_LIMIT,
-                "");
-        BrokerFindings findings = new BrokerFindings();
-        List<Integer> prepared = List.copyOf(plans.values().keySet());
-        call(prepared, new ListenerCall(ListenerCall.Step.RELEASE, id), ListenerCall.Released.class, CALL_LIMIT, "")
-                .values()
-                .forEach(findings::add);
-        plans.failures().keySet().forEach(findings::addSilent);
-        return findings.withLockOuts(change.get(), values);
-    }
-
-    /**
      * Has all brokers prepare a change at the same time, and then makes it.
      *
      * @param first the values of its first step, which differ from {@code values} only in a stepwise change
@@ -132,7 +111,7 @@ public final class ListenerBrokers {
         try {
             BrokerFindings findings = new BrokerFindings();
             boolean isBetweenBrokers = prepare(command, first, findings);
-            Details result = findings.withLockOuts(findings.withWarnings(store.get()), values);
+            Details result = findings.addTo(store.get(), values.keySet());
             if (isBetweenBrokers && !isDryRun) {
                 // These calls may still use the earlier settings. Only the next ones show whether a broker is cut off.
                 confirm(values);

@@ -6,7 +6,6 @@ import static org.apache.kafka.network.SocketServerConfigs.LISTENERS_CONFIG;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.node.Role;
 import io.gregor.shared.listener.LayoutChange;
 import io.gregor.shared.listener.ListenerLayout;
 import io.gregor.shared.listener.ListenerLists;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.image.ClusterImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -57,22 +55,6 @@ public final class ListenerCluster implements ListenerChanges {
             Map<String, @Nullable String> last,
             Supplier<Details> change) {
         return brokers(call).change(first, last, call.has("--dry-run"), change);
-    }
-
-    @Override
-    public Details changeDefaults(Invocation call, Map<String, @Nullable String> values, Supplier<Details> change) {
-        if (!BrokerFindings.canLockOut(values.keySet())) {
-            return change.get();
-        }
-        boolean isBroker = Stream.ofNullable(peers)
-                .flatMap(all -> all.nodes().stream())
-                .anyMatch(node -> node.isLocal() && node.roles().contains(Role.BROKER));
-        return isBroker
-                ? brokers(call).changeDefaults(values, change)
-                : change.get()
-                        .withWarnings(
-                                List.of(
-                                        "this node cannot ask the brokers whom the change locks out; a dry run on a broker can"));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.gregor.shell.internal.output;
 
 import io.gregor.internal.login.KnownClient;
-import io.gregor.shared.login.LockOutText;
 import io.gregor.shared.text.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

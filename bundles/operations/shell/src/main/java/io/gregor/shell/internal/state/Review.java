@@ -1,8 +1,8 @@
 package io.gregor.shell.internal.state;
 
-import io.gregor.shared.login.LockOutText;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.LockOutText;
 import io.gregor.shell.internal.output.StatusException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.login.LockOut;
 import io.gregor.internal.login.Login;
 import io.gregor.internal.login.RememberedLogin;
-import io.gregor.shared.login.LockOutText;
+import io.gregor.shell.internal.output.LockOutText;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.gregor.shared.login;
+package io.gregor.shell.internal.output;
 
 import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.login.LockOut;
