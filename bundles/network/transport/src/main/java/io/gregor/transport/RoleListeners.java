@@ -21,7 +21,6 @@ import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.request.FrameIntake;
-import io.gregor.internal.resident.transport.LoginsState;
 import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ListenerRegistrar;
@@ -36,6 +35,7 @@ import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.AddressRateSubscriber;
 import io.gregor.transport.internal.listener.DynamicTransportConfig;
 import io.gregor.transport.internal.listener.ListenerHandover;
+import io.gregor.transport.internal.listener.ListenerLogins;
 import io.gregor.transport.internal.listener.SocketServer;
 import io.gregor.transport.internal.login.LoginStore;
 import io.gregor.transport.internal.security.SecurityServices;
@@ -129,7 +129,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         this.socketServer = new SocketServer(
                 role, inherited.orElse(config), identity.hasRunBefore(), faults, metrics, security, published);
         this.transport = socketServer.transport().publishingTo(handover.events());
-        this.logins = new LoginStore(transport.clients(), config.home(), role, handover.slot(LoginsState.class, role));
+        this.logins = new LoginStore(transport.clients(), config.home(), role, handover);
         this.dynamic = socketServer.settings(inherited, () -> advance(false));
     }
 
@@ -140,6 +140,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
             context.addFrameworkListener(this);
             advance(context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.ACTIVE);
         } catch (RuntimeException | Error fault) {
+            logins.close();
             if (socketServer.isOpen()) {
                 deactivate(); // the runtime does not, and the previous version needs the sockets back
             }
@@ -282,20 +283,11 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
 
     @Reference(name = "feed", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindFeed(MetadataFeed feed) {
-        MetadataSubscription subscription = new MetadataSubscription(
-                feed,
-                faults,
-                "connection rates of the " + role.property(),
-                new AddressRateSubscriber(transport.rates()::ofAddresses));
-        addressRates = subscription;
-        subscription.start(() -> {});
+        addressRates = AddressRateSubscriber.subscribe(feed, faults, role, transport.rates());
     }
 
     void unbindFeed(MetadataFeed feed) {
-        MetadataSubscription subscription = addressRates;
-        if (subscription != null) {
-            subscription.close();
-        }
+        Optional.ofNullable(addressRates).ifPresent(MetadataSubscription::close);
     }
 
     @Reference(
@@ -368,7 +360,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
 
     private void registerServices() {
         registrations.add(TransportView.class, socketServer.view());
-        registrations.add(KnownClients.class, socketServer.clients());
+        registrations.add(KnownClients.class, new ListenerLogins(socketServer));
         registrations.add(ConnectionControl.class, transport.processors());
         registrations.add(RequestGate.class, transport.gate());
         registrations.add(NodeReconfigurable.class, dynamic);

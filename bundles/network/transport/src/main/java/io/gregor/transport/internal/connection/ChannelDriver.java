@@ -165,7 +165,7 @@ final class ChannelDriver {
         long nowNs = time.nanoseconds();
         connection.traffic().active(nowNs);
         boolean isAccepted = connection.channel().advance();
-        connection.updateMetadata();
+        connections.updateMetadata(connection);
         if (!isAccepted) {
             refused.add(connection, nowNs);
         } else if (connection.channel().isReady()) {

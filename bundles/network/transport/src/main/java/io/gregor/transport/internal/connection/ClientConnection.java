@@ -14,7 +14,6 @@ import io.gregor.transport.internal.security.SecureChannel;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
-import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.network.CipherInformation;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
@@ -324,18 +323,8 @@ public final class ClientConnection extends IdleWheel.Entry implements Connectio
         return cipher;
     }
 
-    /** Copies the client software and the cipher that the handshake and the authentication recorded. */
-    void updateMetadata() {
-        ChannelMetadataRegistry metadata = parts.channel().metadata();
-        ClientInformation learnt = metadata.clientInformation();
-        if (learnt != null) {
-            clientInformation(learnt);
-        }
-        CipherInformation agreed = metadata.cipherInformation();
-        if (agreed != null && cipher == null) {
-            cipher = agreed;
-            owner.connections().cipherNegotiated(agreed);
-        }
+    void cipher(CipherInformation agreed) {
+        cipher = agreed;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.network.CipherInformation;
 import org.apache.kafka.common.network.ClientInformation;
 import org.slf4j.Logger;
@@ -63,8 +64,18 @@ public final class ConnectionSet {
         return metrics.clients().increment(after, nowNs);
     }
 
-    void cipherNegotiated(CipherInformation cipher) {
-        metrics.ciphers().increment(cipher, transport.time().nanoseconds());
+    /** Gives the connection the client software and the cipher that its handshake and its authentication have recorded. */
+    void updateMetadata(ClientConnection connection) {
+        ChannelMetadataRegistry metadata = connection.channel().metadata();
+        ClientInformation learnt = metadata.clientInformation();
+        if (learnt != null) {
+            connection.clientInformation(learnt);
+        }
+        CipherInformation agreed = metadata.cipherInformation();
+        if (agreed != null && connection.cipher() == null) {
+            connection.cipher(agreed);
+            metrics.ciphers().increment(agreed, transport.time().nanoseconds());
+        }
     }
 
     /** Starts the progress timeout if the connection is in the middle of a handshake or a frame. */

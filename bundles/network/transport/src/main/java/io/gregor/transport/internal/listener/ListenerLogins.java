@@ -22,7 +22,7 @@ import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
 
 /** Judges the clients of a role by its listeners, and keeps a change from locking nodes out of a controller. Shared: any thread. */
-final class ListenerLogins implements KnownClients {
+public final class ListenerLogins implements KnownClients {
     /** A node shows new credentials within a second. A refusal waits for that, so that the steps of a rotation need no pause. */
     private static final long GREETING_LIMIT_MS = 2_500;
 
@@ -30,7 +30,7 @@ final class ListenerLogins implements KnownClients {
 
     private final SocketServer socketServer;
 
-    ListenerLogins(SocketServer socketServer) {
+    public ListenerLogins(SocketServer socketServer) {
         this.socketServer = socketServer;
     }
 

@@ -1,7 +1,6 @@
 package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.change.PreparedChange;
-import io.gregor.internal.login.KnownClients;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
@@ -239,11 +238,6 @@ public final class SocketServer {
 
     public TransportView view() {
         return new SocketServerView(transport, () -> listeners, this::waiting);
-    }
-
-    /** The clients that have got in, as the present listeners judge them. */
-    public KnownClients clients() {
-        return new ListenerLogins(this);
     }
 
     /** Drains all listeners before the node stops. */

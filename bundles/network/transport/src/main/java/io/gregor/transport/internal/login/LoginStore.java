@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.login;
 
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
 import io.gregor.internal.login.RememberedLogin;
 import io.gregor.internal.node.EngineThread;
@@ -42,11 +43,11 @@ public final class LoginStore {
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private final CompletableFuture<Void> restored;
 
-    /** Begins with what a predecessor has left in the slot, or else with the file. */
-    public LoginStore(RoleLogins logins, Path home, Role role, Slot<LoginsState> slot) {
+    /** Begins with what a predecessor has left, or else with the file. */
+    public LoginStore(RoleLogins logins, Path home, Role role, Handover handover) {
         this.logins = logins;
         this.file = LoginFile.of(home, role);
-        this.slot = slot;
+        this.slot = handover.slot(LoginsState.class, role);
         this.thread = new ScheduledThreadPoolExecutor(
                 1,
                 EngineThread.daemons("gregor-clients-" + role.property() + "-"),
@@ -60,7 +61,7 @@ public final class LoginStore {
         var unused = thread.scheduleWithFixedDelay(this::writeNow, REFRESH_MS, REFRESH_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Leaves the memory to a successor, or writes it if the node stops. */
+    /** Leaves the memory to a successor, or writes it if the node stops. It may be called again. */
     public void close() {
         thread.shutdown();
         if (restored.thenApply(done -> true)
