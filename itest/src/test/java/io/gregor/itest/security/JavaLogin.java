@@ -32,6 +32,9 @@ public final class JavaLogin implements AutoCloseable {
     private static final String ID = "0";
     private static final long POLL_MS = 200;
 
+    /** Without a limit, a client without TLS takes a TLS alert for a size, and allocates 336 MiB. */
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+
     private final String clientId;
     private final Selector selector;
 
@@ -41,10 +44,13 @@ public final class JavaLogin implements AutoCloseable {
         AdminClientConfig config = new AdminClientConfig(all);
         this.clientId = clientId;
         this.selector = new Selector(
+                MAX_RESPONSE_BYTES,
                 Selector.NO_IDLE_TIMEOUT_MS,
                 new Metrics(),
                 Time.SYSTEM,
                 "login",
+                Map.of(),
+                false,
                 ClientUtils.createChannelBuilder(config, Time.SYSTEM, new LogContext()),
                 new LogContext());
     }
