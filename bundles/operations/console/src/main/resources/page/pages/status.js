@@ -10,7 +10,11 @@ const PAGE_ROWS = 12;
 const HEADLINES = {healthy: 'The cluster is healthy', warning: 'The cluster needs attention', critical: 'The cluster needs help now'};
 
 /** The page with the details of each check. The others are on the page of the cluster. */
-const PAGES = {listener: 'listeners', plugin: 'plugins', guard: 'plugins', filter: 'plugins/filters', setting: 'changes', rollout: 'changes'};
+const PAGES = {
+  listener: 'listeners', 'lock-out': 'listeners', certificate: 'listeners', denied: 'connections', throttled: 'connections',
+  plugin: 'plugins', guard: 'plugins', contract: 'plugins', guardrail: 'plugins', mask: 'plugins', fault: 'plugins',
+  filter: 'plugins/filters', setting: 'changes', rollout: 'changes',
+};
 
 const pageOf = row => (row.check === 'group' ? `groups/${encodeURIComponent(row.subject)}` : PAGES[row.check] ?? 'cluster');
 
@@ -41,7 +45,7 @@ export default function status(view) {
     if (!result || error) return panel('Status', {...health, result: undefined});
     return [
       verdict(result),
-      result.conditions.length > 0 && panel(result.state === 'healthy' ? 'Under way' : 'Worst first', {result: result.conditions}, conditions),
+      result.conditions.length > 0 && panel(result.state === 'healthy' ? 'Notices' : 'Worst first', {result: result.conditions}, conditions),
       may('change:list') && panel('Last changes', {result: result.changes}, changes, h('a.name', {href: '#changes'}, 'All changes, and their undo')),
     ];
   });

@@ -10,6 +10,7 @@ import io.gregor.testkit.Folders;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -118,14 +119,21 @@ class LockOutsIT {
     }
 
     @Test
-    void aNightlyJobIsRememberedAcrossARestartAndSeenWhenAReplacedFileRejectsIt() {
+    void aNightlyJobIsRememberedAcrossARestartAndSeenWhenAReplacedFileRejectsIt() throws IOException {
         assertThat(JavaLogin.getsIn(port, "checkout", checkout())).isTrue();
         node.restart();
         node.awaitReady();
         assertThat(run("certificate:list --clients")).contains("CN=checkout");
 
+        assertThat(JavaLogin.getsIn(port, "stranger", Map.of())).isFalse();
+        status(0);
         trust("watched.pem", TestCertificates.otherAuthority());
         Waits.soon().untilAsserted(() -> assertThat(status(0)).contains("notice", LACKS));
+        try (RawClient probe = RawClient.connect(port)) {
+            probe.sendBytes("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            probe.readUntilClosed();
+        }
+        status(0);
         assertThat(JavaLogin.getsIn(port, "checkout", checkout())).isFalse();
         Waits.soon().untilAsserted(() -> assertThat(status(4)).contains("critical", "listener=APPS rejects checkout"));
 
@@ -157,8 +165,46 @@ class LockOutsIT {
                 .contains("2 clients could not", "the listener's certificate has expired");
         assertThat(withKey(TestCertificates.serverElsewhere()))
                 .contains("1 client could not", "lacks the name 127.0.0.1 and localhost", CHECKOUT);
+        assertThat(withKey(TestCertificates.serverForClientsOnly())).contains("2 clients could not", "serverAuth");
+        assertThat(dryRun("'ssl.principal.mapping.rules=RULE:^OU=(.*)$/$1/'"))
+                .contains("2 clients could not", "has no rule");
+        assertThat(dryRun("'ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/'"))
+                .contains("2 clients may not", "another principal");
         greet("localhost");
         assertThat(withKey(TestCertificates.serverElsewhere())).contains("lacks the name localhost");
+    }
+
+    @Test
+    void aRenewalWithoutItsIntermediateCertificateSaysMay() {
+        TestKey whole = TestCertificates.serverOfIntermediate();
+        String set = "listener:set APPS ssl.keystore.location=";
+        run(set + new TestKey(whole.key(), whole.chain().subList(0, 2)).pem(folder.resolve("whole.pem")));
+        assertThat(JavaLogin.getsIn(port, "checkout", checkout())).isTrue();
+
+        assertThat(withKey(whole)).doesNotContain("connect again");
+        assertThat(withKey(new TestKey(whole.key(), whole.chain().subList(0, 1))))
+                .contains("may not be able to", "no longer leads to CN=authority");
+        run("config:unset listener.name.apps.ssl.keystore.location");
+    }
+
+    @Test
+    void anOpenConnectionIsNamedBesideATwinWithANewCertificate() {
+        String set = "listener:set APPS ssl.truststore.location=";
+        run(set + trust("both.pem", TestCertificates.authority(), TestCertificates.otherAuthority()));
+        try (JavaLogin older = JavaLogin.at(port, "checkout", checkout()).orElseThrow()) {
+            assertThat(JavaLogin.getsIn(
+                            port,
+                            "checkout",
+                            JavaLogin.with(List.of(
+                                    checkout(),
+                                    JavaLogin.presenting(TestCertificates.clientOfOtherAuthority("checkout"))))))
+                    .isTrue();
+
+            assertThat(run(set + trust("other.pem", TestCertificates.otherAuthority()) + " --dry-run"))
+                    .contains(LACKS, CHECKOUT);
+            assertThat(older.isServed()).isTrue();
+        }
+        run("config:unset listener.name.apps.ssl.truststore.location");
     }
 
     @Test

@@ -70,6 +70,18 @@ public final class TestCertificates {
                 AUTHORITY, "expired-server", "localhost", "-ext", THIS_MACHINE, "-startdate", "-3d", "-validity", "2");
     }
 
+    /** The same node, signed by an intermediate authority of the default one. */
+    public static TestKey serverOfIntermediate() {
+        MADE.signed(AUTHORITY, "intermediate", "intermediate", "-ext", "bc:c");
+        return MADE.key("server-of-intermediate", "localhost", "-signer", "intermediate", "-ext", THIS_MACHINE);
+    }
+
+    /** The same node, with a certificate that is meant for clients. */
+    public static TestKey serverForClientsOnly() {
+        return MADE.signed(
+                AUTHORITY, "server-for-clients", "localhost", "-ext", THIS_MACHINE, "-ext", "eku=clientAuth");
+    }
+
     /** A node at {@code kafka.example}. */
     public static TestKey serverElsewhere() {
         return MADE.signed(AUTHORITY, "server-elsewhere", "kafka.example", "-ext", "san=dns:kafka.example");

@@ -1,7 +1,6 @@
 package io.gregor.internal.login;
 
 import java.util.List;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param last its chains are only {@link Chain#summary summaries}
  * @param lockOut null if it would get in
- * @param ofAddress the failures at its listener from its address. They may be those of anybody there
+ * @param ofAddress the failures at its listener from its address, while it is locked out. They may be those of anybody there
  * @param ofUser those of them that have named its user, since that user last got in from there
  */
 public record KnownClient(
@@ -28,21 +27,20 @@ public record KnownClient(
         return last.login().client();
     }
 
-    /**
-     * Whether the other is a later login of the same client, in another way. An open connection stays a client of its own, unless
-     * only its certificate has been renewed. A client that gets its first certificate also gets another principal.
-     */
+    /** Whether the other is a later login of the same client, in another way. */
     public boolean isReplacedBy(KnownClient other) {
         if (!idAndAddress().equals(other.idAndAddress()) || other.last.loginMs() <= last.loginMs()) {
             return false;
         }
-        boolean isSamePrincipal = client().equals(other.client());
-        if (!login().cameInLike(other.login())) {
-            return isSamePrincipal && connections == 0;
+        boolean isAlike = login().cameInLike(other.login());
+        boolean hasSameCertificate = login().certificate().equals(other.login().certificate());
+        if (client().equals(other.client())) {
+            return !(isAlike && hasSameCertificate) && (connections == 0 || login().isContinuedBy(other.login()));
         }
-        return !login().certificate().equals(other.login().certificate())
-                && (isSamePrincipal
-                        || (connections == 0 && client().principal().equals(KafkaPrincipal.ANONYMOUS.toString())));
+        // A client gets another principal with its first certificate, and from new mapping rules.
+        return isAlike
+                && login().mechanism().isEmpty()
+                && (login().certificate().isPresent() ? hasSameCertificate : connections == 0 && !hasSameCertificate);
     }
 
     /** Returns what a client keeps when it gets another principal. */

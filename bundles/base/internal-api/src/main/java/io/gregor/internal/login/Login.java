@@ -2,6 +2,7 @@ package io.gregor.internal.login;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param plugins the listener's channel layer and authenticator, if its settings named any; else empty
  * @param mechanism the SASL mechanism; empty without SASL
  * @param user the name with which it has logged in by PLAIN or SCRAM; empty otherwise, and for a delegation token
+ * @param salt a hash of that user's SCRAM salt, which is public and changes with the password; empty without SCRAM
  * @param tls null without TLS
  */
 public record Login(
@@ -25,7 +27,10 @@ public record Login(
         String plugins,
         String mechanism,
         String user,
+        String salt,
         @Nullable Tls tls) {
+    private static final long SHORT_LIFE_MS = TimeUnit.DAYS.toMillis(14);
+
     /** Who has got in. A newer login of the same client replaces the older one. Immutable. */
     public record Client(String principal, String clientId, String address) {
         private static final String NODE = "gregor-node-";
@@ -77,6 +82,18 @@ public record Login(
         return listener.equals(other.listener) && protocol.equals(other.protocol) && mechanism.equals(other.mechanism);
     }
 
+    /**
+     * Whether an open connection with this login belongs to the client that has made the newer one. With another certificate, it is
+     * rather a second instance, unless certificates are so short-lived that the client must renew them while it runs.
+     */
+    public boolean isContinuedBy(Login newer) {
+        return cameInLike(newer)
+                && (certificate().equals(newer.certificate())
+                        || certificate()
+                                .filter(chain -> chain.untilMs() - chain.fromMs() < SHORT_LIFE_MS)
+                                .isPresent());
+    }
+
     /** Returns it with other forms of its two chains. */
     public Login withChains(UnaryOperator<Chain> form) {
         Tls before = tls;
@@ -90,6 +107,6 @@ public record Login(
                 before.request(),
                 Optional.ofNullable(before.chain()).map(form).orElse(null),
                 Optional.ofNullable(before.serverChain()).map(form).orElse(null));
-        return new Login(client, listener, port, protocol, plugins, mechanism, user, after);
+        return new Login(client, listener, port, protocol, plugins, mechanism, user, salt, after);
     }
 }

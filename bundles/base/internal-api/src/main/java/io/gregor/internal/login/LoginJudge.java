@@ -10,6 +10,11 @@ public interface LoginJudge {
     /** Returns why a client that connects as it did at this login would not get in; empty if nothing speaks against it. */
     Optional<LockOut> judge(Login login, long nowMs);
 
+    /** Returns the present {@link Login#salt} of a user. A processor may call this one. */
+    default String salt(String mechanism, String user) {
+        return "";
+    }
+
     /** Whether the listener's trust store rejects its key store. A node connects to the controllers with both. */
     default boolean distrustsItself() {
         return false;

@@ -41,6 +41,11 @@ public enum ForeignProtocol {
         };
     }
 
+    /** Whether a Kafka client with other settings can send it. */
+    public boolean mayBeKafkaClient() {
+        return this == TLS || this == PROXY;
+    }
+
     /** Why its connection is closed, and the way out. */
     public String explanation() {
         return explanation;

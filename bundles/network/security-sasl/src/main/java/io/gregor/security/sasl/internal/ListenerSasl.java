@@ -81,7 +81,14 @@ public final class ListenerSasl implements ListenerAuthenticator, LoginJudge {
 
     @Override
     public Optional<LockOut> judge(Login login, long nowMs) {
-        return login.mechanism().isEmpty() ? Optional.empty() : mechanisms.judge(login.mechanism(), login.user());
+        return login.mechanism().isEmpty() || mechanisms.handlers().containsKey(login.mechanism())
+                ? mechanisms.users().judge(login)
+                : LockOut.certain("it does not offer the SASL mechanism " + login.mechanism());
+    }
+
+    @Override
+    public String salt(String mechanism, String user) {
+        return mechanisms.users().salt(mechanism, user);
     }
 
     @Override

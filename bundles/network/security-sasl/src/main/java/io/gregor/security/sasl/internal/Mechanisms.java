@@ -1,7 +1,6 @@
 package io.gregor.security.sasl.internal;
 
 import io.gregor.api.security.ListenerSecurity;
-import io.gregor.internal.login.LockOut;
 import io.gregor.internal.security.HandlerProvider;
 import java.security.Provider;
 import java.security.Security;
@@ -10,9 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginException;
@@ -29,7 +26,6 @@ import org.apache.kafka.common.security.kerberos.KerberosShortNamer;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerRefreshingLogin;
 import org.apache.kafka.common.security.oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler;
-import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 import org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler;
 import org.apache.kafka.common.security.scram.ScramCredential;
@@ -48,7 +44,7 @@ public final class Mechanisms implements AutoCloseable {
     private final SaslSettings settings;
     private final MechanismServices services;
     private final List<String> ofPlugins;
-    private final Map<String, Predicate<String>> users = new LinkedHashMap<>();
+    private final KnownUsers users = new KnownUsers();
     private final Set<String> namingUsers = new HashSet<>();
     private final Map<String, AuthenticateCallbackHandler> handlers = new LinkedHashMap<>();
     private final Map<String, LoginManager> logins = new LinkedHashMap<>();
@@ -134,14 +130,8 @@ public final class Mechanisms implements AutoCloseable {
         return namingUsers.contains(mechanism);
     }
 
-    /** Returns why a login with this mechanism would fail. The user is empty if it is not known. */
-    Optional<LockOut> judge(String mechanism, String user) {
-        if (!handlers.containsKey(mechanism)) {
-            return LockOut.certain("it does not offer the SASL mechanism " + mechanism);
-        }
-        return user.isEmpty() || users.getOrDefault(mechanism, any -> true).test(user)
-                ? Optional.empty()
-                : LockOut.certain("the user does not exist for " + mechanism);
+    KnownUsers users() {
+        return users;
     }
 
     MechanismServices services() {
@@ -176,26 +166,11 @@ public final class Mechanisms implements AutoCloseable {
             handlers.put(mechanism, handler);
             handler.configure(settings.all(), mechanism, context.configurationEntries());
             if (named == null) {
-                users.put(mechanism, usersOf(mechanism, context, credentials));
+                users.add(mechanism, context, credentials);
             }
         } catch (RuntimeException | LinkageError e) {
             throw settings.cannot(mechanism, what, e);
         }
-    }
-
-    /** Returns the test whether Kafka's own handler knows a user. It compares no password. */
-    private static Predicate<String> usersOf(String mechanism, JaasContext context, CredentialProvider credentials) {
-        if (mechanism.equals(PlainSaslServer.PLAIN_MECHANISM)) {
-            return user -> JaasContext.configEntryOption(
-                            context.configurationEntries(), "user_" + user, PlainLoginModule.class.getName())
-                    != null;
-        }
-        return user -> !ScramMechanism.isScram(mechanism)
-                || credentials
-                                .credentialCache
-                                .cache(mechanism, ScramCredential.class)
-                                .get(user)
-                        != null;
     }
 
     private static AuthenticateCallbackHandler defaultHandler(String mechanism, CredentialProvider credentials) {

@@ -1,10 +1,12 @@
 package io.gregor.security.sasl.internal;
 
+import io.gregor.internal.login.NoKafkaClient;
 import io.gregor.shared.network.ForeignProtocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
+import java.util.Optional;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +40,7 @@ final class SaslFrameReader {
             }
             int bodyBytes = frame.getInt(0);
             if (bodyBytes < 0 || bodyBytes > maxBytes) {
-                throw new SaslAuthenticationException(ForeignProtocol.of(bodyBytes)
-                        .map(ForeignProtocol::explanation)
-                        .orElse("frame before authentication refused: sizeBytes=" + bodyBytes + " limitBytes="
-                                + maxBytes + " (sasl.server.max.receive.size)"));
+                throw refusal(bodyBytes);
             }
             frameBytes = LENGTH_BYTES + bodyBytes;
         }
@@ -77,5 +76,13 @@ final class SaslFrameReader {
     private ByteBuffer larger() {
         int bytes = Math.min(frameBytes, Math.max(SMALLEST_BYTES, 2 * frame.capacity()));
         return ByteBuffer.allocate(bytes).put(frame.flip());
+    }
+
+    private SaslAuthenticationException refusal(int bodyBytes) {
+        Optional<ForeignProtocol> foreign = ForeignProtocol.of(bodyBytes);
+        SaslAuthenticationException refusal = new SaslAuthenticationException(foreign.map(ForeignProtocol::explanation)
+                .orElse("frame before authentication refused: sizeBytes=" + bodyBytes + " limitBytes=" + maxBytes
+                        + " (sasl.server.max.receive.size)"));
+        return foreign.map(ForeignProtocol::mayBeKafkaClient).orElse(true) ? refusal : NoKafkaClient.marked(refusal);
     }
 }

@@ -85,7 +85,11 @@ final class ClientTrust {
             return Optional.of(
                     Causes.root(rejected) instanceof CertificateExpiredException
                             ? "a certificate of the authority " + chain.issuer() + " has expired"
-                            : "the trust store lacks the authority " + authority);
+                            : (stores.of(StoreKind.TRUST).stream().anyMatch(one -> one.subject()
+                                                    .equals(authority))
+                                            ? "the trust store has another key for"
+                                            : "the trust store lacks")
+                                    + " the authority " + authority);
         }
     }
 

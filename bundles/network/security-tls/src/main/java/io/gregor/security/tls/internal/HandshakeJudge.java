@@ -1,17 +1,27 @@
 package io.gregor.security.tls.internal;
 
+import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.login.Chain;
 import io.gregor.internal.login.LockOut;
 import io.gregor.internal.login.Login;
 import io.gregor.internal.login.LoginJudge;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLParameters;
+import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
+import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.jspecify.annotations.Nullable;
 
 /** Judges whether a client's TLS handshake would succeed with one set of stores. Shared: any thread. */
 final class HandshakeJudge implements LoginJudge {
+    private static final String RULES = BrokerSecurityConfigs.SSL_PRINCIPAL_MAPPING_RULES_CONFIG;
+
     private final Stores stores;
+    private final @Nullable SslPrincipalMapper rules;
     private final SSLParameters terms;
     private final String request;
     private final ServerTrust server;
@@ -23,6 +33,7 @@ final class HandshakeJudge implements LoginJudge {
         this.stores = stores;
         this.terms = stores.engines().createServerSslEngine("", 0).getSSLParameters();
         this.request = terms.getNeedClientAuth() || terms.getWantClientAuth() ? request(stores) : "";
+        this.rules = rules(stores.settings());
         this.server = new ServerTrust(stores.ownChains());
     }
 
@@ -51,7 +62,8 @@ final class HandshakeJudge implements LoginJudge {
         return LockOut.worst(List.of(
                 ofCertificate(tls, nowMs),
                 accepted == null || !mayVerify ? Optional.empty() : server.judge(accepted, tls.serverName(), nowMs),
-                ofTerms(tls)));
+                ofTerms(tls),
+                ofPrincipal(login)));
     }
 
     @Override
@@ -76,6 +88,38 @@ final class HandshakeJudge implements LoginJudge {
                         .rejection(chain, tls.version(), nowMs)
                         .map(cause -> new LockOut(cause, terms.getNeedClientAuth()))
                 : Optional.empty();
+    }
+
+    /** With SASL, or with a plugin's authenticator or principal builder, the rules do not decide. */
+    private Optional<LockOut> ofPrincipal(Login login) {
+        Optional<Chain> chain = login.certificate();
+        if (rules == null
+                || request.isEmpty()
+                || chain.isEmpty()
+                || !login.mechanism().isEmpty()
+                || !login.plugins().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            String principal =
+                    KafkaPrincipal.USER_TYPE + ":" + rules.getName(chain.get().subject());
+            return NodeEvents.bounded(principal).equals(login.client().principal())
+                    ? Optional.empty()
+                    : LockOut.possible(RULES + " gives the client another principal, which needs ACLs of its own");
+        } catch (IOException noRule) {
+            return LockOut.certain(RULES + " has no rule for the client's certificate");
+        }
+    }
+
+    private static @Nullable SslPrincipalMapper rules(Map<String, Object> settings) {
+        Object builder = settings.get(BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG);
+        try {
+            return builder == null || builder == DefaultKafkaPrincipalBuilder.class
+                    ? SslPrincipalMapper.fromRules((String) settings.get(RULES))
+                    : null;
+        } catch (IllegalArgumentException invalid) {
+            return null; // the listener's authenticator refuses these rules
+        }
     }
 
     private Optional<LockOut> ofTerms(Login.Tls tls) {

@@ -2,6 +2,7 @@ package io.gregor.security.tls.internal;
 
 import io.gregor.api.security.SecuredConnection;
 import io.gregor.boringssl.DelegatingSslEngine;
+import io.gregor.internal.login.NoKafkaClient;
 import io.gregor.shared.network.ForeignProtocol;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
@@ -91,7 +92,11 @@ final class OffloadingSslEngine extends DelegatingSslEngine {
     private static SSLException explained(SSLException refused, ByteBuffer unread) {
         return ForeignProtocol.of(unread.remaining() < Integer.BYTES ? 0 : unread.getInt(unread.position()))
                 .filter(protocol -> protocol != ForeignProtocol.TLS)
-                .map(protocol -> new SSLException(refused.getMessage() + " " + protocol.explanation(), refused))
+                .map(protocol -> {
+                    SSLException explained =
+                            new SSLException(refused.getMessage() + " " + protocol.explanation(), refused);
+                    return protocol.mayBeKafkaClient() ? explained : NoKafkaClient.marked(explained);
+                })
                 .orElse(refused);
     }
 

@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 /** Judges whether a client that has accepted one certificate of a listener would accept the present ones. Shared: any thread. */
 final class ServerTrust {
     private static final String AUTHORITY_KEY_ID = "2.5.29.35";
+
+    /** {@code serverAuth} and {@code anyExtendedKeyUsage}. */
+    private static final Set<String> SERVER_USAGES = Set.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
 
     /** Clients choose the names. */
     private static final int MAX_NAMES = 1_000;
@@ -85,7 +89,8 @@ final class ServerTrust {
     private Optional<LockOut> compare(Chain accepted, String serverName) {
         try {
             List<X509Certificate> before = accepted.certificates();
-            return LockOut.worst(List.of(ofName(before.get(0), serverName), ofAuthority(before)));
+            return LockOut.worst(
+                    List.of(ofName(before.get(0), serverName), ofUsage(before.get(0)), ofAuthority(before)));
         } catch (CertificateException unreadable) {
             return Optional.empty();
         }
@@ -108,17 +113,37 @@ final class ServerTrust {
                         lost.equals(candidates)));
     }
 
-    /** A client trusts one of the authorities in the chain that it has accepted. A node cannot know which, or whether others too. */
+    /** A client trusts one of the authorities in the chain that it has accepted, most likely the last. It may trust others too. */
     private Optional<LockOut> ofAuthority(List<X509Certificate> before) {
         List<Authority> earlier = authorities(before);
-        boolean isKept = own.stream()
-                .flatMap(chain -> authorities(chain).stream())
-                .anyMatch(now -> earlier.stream().anyMatch(now::isSame));
-        List<Authority> present = authorities(own.get(0));
-        return isKept
-                ? Optional.empty()
-                : LockOut.possible("the listener's certificate is from another authority, "
-                        + present.get(present.size() - 1).name());
+        Authority root = earlier.get(earlier.size() - 1);
+        List<Authority> present =
+                own.stream().flatMap(chain -> authorities(chain).stream()).toList();
+        if (present.stream().anyMatch(root::isSame)) {
+            return Optional.empty();
+        }
+        return LockOut.possible(
+                present.stream().anyMatch(now -> earlier.stream().anyMatch(now::isSame))
+                        ? "the listener's chain no longer leads to " + root.name()
+                                + ", as if it lacked an intermediate certificate"
+                        : "the listener's certificate is from another authority, "
+                                + present.get(present.size() - 1).name());
+    }
+
+    private Optional<LockOut> ofUsage(X509Certificate before) throws CertificateException {
+        for (List<X509Certificate> chain : own) {
+            if (isForServers(chain.get(0))) {
+                return Optional.empty();
+            }
+        }
+        return isForServers(before)
+                ? LockOut.certain("the listener's certificate lacks the extended key usage serverAuth")
+                : Optional.empty();
+    }
+
+    private static boolean isForServers(X509Certificate certificate) throws CertificateException {
+        List<String> usages = certificate.getExtendedKeyUsage();
+        return usages == null || usages.stream().anyMatch(SERVER_USAGES::contains);
     }
 
     private static List<Authority> authorities(List<X509Certificate> chain) {

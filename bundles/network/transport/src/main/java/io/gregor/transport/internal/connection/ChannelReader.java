@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.request.FrameIntake;
+import io.gregor.shared.network.ForeignProtocol;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -268,7 +269,11 @@ final class ChannelReader {
     private void closeInvalidFrame(ClientConnection connection) {
         int limitBytes = transport.settings().sockets().maxRequestBytes();
         transport.refusedFrames().note(connection, limitBytes);
-        connection.login().refused();
+        connection
+                .login()
+                .refused(ForeignProtocol.of(connection.frames().length())
+                        .map(ForeignProtocol::mayBeKafkaClient)
+                        .orElse(true));
         LOGGER.debug(
                 "frame refused: sizeBytes={} limitBytes={} connection={}",
                 connection.frames().length(),

@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.internal.login.NoKafkaClient;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.HandshakeTaskException;
 import java.io.IOException;
@@ -145,7 +146,7 @@ public final class ConnectionSet {
         Throwable reason =
                 fault instanceof HandshakeTaskException && fault.getCause() != null ? fault.getCause() : fault;
         if (reason instanceof SSLException || reason.getCause() != null || !(reason instanceof IOException)) {
-            connection.login().refused();
+            connection.login().refused(!NoKafkaClient.isIn(reason));
             transport
                     .failures()
                     .note(

@@ -105,9 +105,7 @@ public final class ListenerLogins implements KnownClients {
         if (socketServer.role() != Role.CONTROLLER) {
             return all;
         }
-        Map<String, Long> lastMs = logins().judged(name -> Entrance.UNKNOWN).stream()
-                .collect(Collectors.toMap(
-                        one -> one.client().clientId(), one -> one.last().loginMs(), Math::max));
+        Map<String, Long> lastMs = logins().lastLoginsMs();
         return all.stream()
                 .filter(one -> one.client().node().isEmpty()
                         || (isRegistered(one.client().node().orElseThrow())

@@ -47,8 +47,8 @@ public final class ConnectionLogin {
     }
 
     /** Notes that the client has sent what the listener cannot take. A port scan that sends nothing has not tried to get in. */
-    public void refused() {
-        hasTried = true;
+    public void refused(boolean mayBeKafkaClient) {
+        hasTried |= mayBeKafkaClient;
     }
 
     /** Notes the end of the connection. */
@@ -56,7 +56,7 @@ public final class ConnectionLogin {
         Login known = login;
         if (known != null) {
             clients.closed(known);
-        } else if (!isIn && (hasTried || channel.isRefused())) {
+        } else if (!isIn && (hasTried || channel.hasRefusedClient())) {
             clients.failed(connection, channel);
         }
     }

@@ -48,7 +48,7 @@ record LoginFile(Path path) {
             LOGGER.warn(
                     "the remembered clients cannot be read, so a change names only those that connect from now on: file={} reason={}",
                     path,
-                    damaged.getClass().getSimpleName());
+                    damaged instanceof IOException ? damaged.toString() : "it is cut off or malformed");
             return List.of();
         }
     }
@@ -78,7 +78,8 @@ record LoginFile(Path path) {
                         login.protocol(),
                         login.plugins(),
                         login.mechanism(),
-                        login.user())
+                        login.user(),
+                        login.salt())
                 .forEach(Objects::requireNonNull);
         Stream.ofNullable(login.tls())
                 .flatMap(tls -> Stream.of(tls.version(), tls.cipher(), tls.serverName(), tls.request()))

@@ -3,6 +3,7 @@ package io.gregor.transport.internal.login;
 import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.login.Chain;
 import io.gregor.internal.login.Login;
+import io.gregor.internal.login.LoginJudge;
 import io.gregor.internal.security.PresentedCertificates;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.transport.internal.security.ListenerChannels;
@@ -33,14 +34,17 @@ record LoginReader(Chains chains) {
 
     Login read(Login.Client client, int port, SecureChannel channel) {
         ListenerChannels channels = channel.channels();
+        String mechanism = channel.hasChosenSaslMechanism() ? channel.mechanism() : "";
+        String user = channel.principal().tokenAuthenticated() ? "" : NodeEvents.bounded(channel.claimedUser());
         return new Login(
                 client,
                 channels.listener().value(),
                 port,
                 channels.security().protocol().name,
                 plugins(channels),
-                channel.hasChosenSaslMechanism() ? channel.mechanism() : "",
-                channel.principal().tokenAuthenticated() ? "" : NodeEvents.bounded(channel.claimedUser()),
+                mechanism,
+                user,
+                channels.authenticator().part() instanceof LoginJudge own ? own.salt(mechanism, user) : "",
                 channel.layer() instanceof SslTransportLayer tls ? tls(tls.sslSession(), channels) : null);
     }
 

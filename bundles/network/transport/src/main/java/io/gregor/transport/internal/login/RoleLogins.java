@@ -3,6 +3,7 @@ package io.gregor.transport.internal.login;
 import io.gregor.api.cluster.Topics;
 import io.gregor.internal.events.NodeEvents;
 import io.gregor.internal.login.Chain;
+import io.gregor.internal.login.FailedLogins;
 import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.login.LockOut;
 import io.gregor.internal.login.Login;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Time;
@@ -52,6 +54,9 @@ public final class RoleLogins {
     private final LoginReader reader = new LoginReader(new Chains());
     private final AtomicBoolean wasFull = new AtomicBoolean();
     private volatile CompletableFuture<Void> restored = CompletableFuture.completedFuture(null);
+    /** For each client, the last failure from its address at a time when the client itself would have got in. */
+    private volatile Map<Login, Long> strangersMs = Map.of();
+
     private volatile Runnable onChange = () -> {};
     private final LoginMemory memory = new LoginMemory(() -> onChange.run());
 
@@ -103,10 +108,27 @@ public final class RoleLogins {
     public List<KnownClient> judged(Function<String, LoginJudge> listeners) {
         long nowMs = time.milliseconds();
         Map<String, LoginJudge> judges = new HashMap<>();
-        return present().stream()
-                .map(one -> one.with(judges.computeIfAbsent(one.login().listener(), listeners)
-                        .judge(one.login(), nowMs)))
-                .toList();
+        Map<Login, Long> before = strangersMs;
+        Map<Login, Long> after = new HashMap<>();
+        List<KnownClient> all = new ArrayList<>();
+        for (Present one : present()) {
+            Optional<LockOut> lockOut =
+                    judges.computeIfAbsent(one.login().listener(), listeners).judge(one.login(), nowMs);
+            FailedLogins failures = memory.failuresOfAddress(one.login());
+            long ofOthersMs = lockOut.isEmpty() ? failures.lastMs() : before.getOrDefault(one.login(), 0L);
+            if (ofOthersMs > 0) {
+                after.put(one.login(), ofOthersMs);
+            }
+            all.add(one.with(lockOut, failures.lastMs() > ofOthersMs ? failures : FailedLogins.NONE));
+        }
+        strangersMs = after;
+        return all;
+    }
+
+    /** Returns when each client id has last logged in. */
+    public Map<String, Long> lastLoginsMs() {
+        return memory.all(time.milliseconds()).stream()
+                .collect(Collectors.toMap(one -> one.login().client().clientId(), RememberedLogin::loginMs, Math::max));
     }
 
     /** Returns the clients that get in with the first judge of their listener, and not with the second. */
@@ -121,7 +143,7 @@ public final class RoleLogins {
                     ? Optional.empty()
                     : pair.get(1).judge(one.login(), nowMs);
             if (next.isPresent() && LockOut.isNew(pair.get(0).judge(one.login(), nowMs), next)) {
-                found.add(one.with(next));
+                found.add(one.with(next, FailedLogins.NONE));
             }
         }
         return found;
@@ -182,7 +204,7 @@ public final class RoleLogins {
         }
         open.forEach((login, count) -> {
             RememberedLogin newest = last.getOrDefault(login.client(), RememberedLogin.of(login, nowMs));
-            RememberedLogin own = newest.login().cameInLike(login) ? newest : newest.with(login);
+            RememberedLogin own = login.isContinuedBy(newest.login()) ? newest : newest.with(login);
             Present before = all.get(own.login());
             all.put(own.login(), new Present(own.seenAt(nowMs), count + (before == null ? 0 : before.connections)));
         });
@@ -209,13 +231,13 @@ public final class RoleLogins {
             return last.login();
         }
 
-        KnownClient with(Optional<LockOut> lockOut) {
+        KnownClient with(Optional<LockOut> lockOut, FailedLogins ofAddress) {
             return new KnownClient(
                     nodeId,
                     last.with(login().withChains(Chain::summary)),
                     connections,
                     lockOut.orElse(null),
-                    memory.failuresOfAddress(login()),
+                    ofAddress,
                     memory.failuresOfUser(login()));
         }
     }

@@ -2,6 +2,7 @@ package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.Authenticators;
 import io.gregor.api.security.ListenerAuthenticator;
+import io.gregor.internal.login.NoKafkaClient;
 import io.gregor.internal.plugin.Hangs;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.RefCounted;
@@ -135,6 +136,12 @@ public final class SecureChannel {
     /** Whether the client was refused. Only the error response and the close follow. */
     public boolean isRefused() {
         return refusal != null;
+    }
+
+    /** Whether it was refused, and may be a Kafka client. */
+    public boolean hasRefusedClient() {
+        AuthenticationException why = refusal;
+        return why != null && !NoKafkaClient.isIn(why);
     }
 
     /** Whether the channel layer refused the client, not its authenticator. */

@@ -33,6 +33,7 @@ class LoginFileTest {
                         "",
                         "",
                         "",
+                        "",
                         new Login.Tls("TLSv1.3", "c", "host", "r", chain, chain)))
                 .map(login -> new RememberedLogin(login, 1, 2, 3, true, 4))
                 .toList();
@@ -52,7 +53,7 @@ class LoginFileTest {
                 home.resolve("clients-broker.json"),
                 """
                 {"chains":["Y2hhaW4="],"logins":[{"login":{"client":{"principal":"User:CN=ann","clientId":"a","address":"10.0.0.1"},
-                "listener":"APPS","port":9092,"protocol":"SSL","plugins":"","mechanism":"","user":"","tls":{"version":"TLSv1.3","cipher":"c",
+                "listener":"APPS","port":9092,"protocol":"SSL","plugins":"","mechanism":"","user":"","salt":"","tls":{"version":"TLSv1.3","cipher":"c",
                 "serverName":"","request":"1j","chain":{"encoded":"0","subject":"CN=ann","issuer":"CN=ca","serial":"1f","fromMs":1,"untilMs":2},
                 "serverChain":null}},"firstMs":1,"loginMs":2,"seenMs":3,"hasRenewed":false,"lockedOutMs":0}]}""");
 

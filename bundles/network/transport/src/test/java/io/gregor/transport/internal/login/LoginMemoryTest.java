@@ -19,7 +19,15 @@ class LoginMemoryTest {
 
     static Login login(String principal, String clientId, String address) {
         return new Login(
-                new Login.Client(principal, clientId, address), "APPS", 9092, "SASL_SSL", "", "PLAIN", principal, null);
+                new Login.Client(principal, clientId, address),
+                "APPS",
+                9092,
+                "SASL_SSL",
+                "",
+                "PLAIN",
+                principal,
+                "",
+                null);
     }
 
     @Test
@@ -33,7 +41,7 @@ class LoginMemoryTest {
     @Test
     void aNewerLoginReplacesTheOlderOne() {
         Login older = login("ann", "a", "10.0.0.1");
-        Login newer = new Login(older.client(), "OTHER", 9093, "SSL", "", "", "", null);
+        Login newer = new Login(older.client(), "OTHER", 9093, "SSL", "", "", "", "", null);
         memory.add(older, 0);
         memory.lockedOut(List.of(older.client()), 5);
         memory.add(newer, 10);
@@ -71,7 +79,8 @@ class LoginMemoryTest {
             Chain chain = new Chain(id + "x".repeat(100_000), "CN=" + id, "CN=ca", "1", 0, 1);
             Login.Tls tls = new Login.Tls("TLSv1.3", "", "", "", chain, null);
             memory.add(
-                    new Login(new Login.Client("User:" + id, "a", "10.0.0.1"), "APPS", 9092, "SSL", "", "", "", tls),
+                    new Login(
+                            new Login.Client("User:" + id, "a", "10.0.0.1"), "APPS", 9092, "SSL", "", "", "", "", tls),
                     id);
         }
 
@@ -96,7 +105,7 @@ class LoginMemoryTest {
     void theFileDoesNotReplaceALoginSinceTheStart() {
         Login newer = memory.add(login("ann", "a", "10.0.0.1"), 10);
         memory.restore(
-                List.of(RememberedLogin.of(new Login(newer.client(), "OLD", 1, "SSL", "", "", "", null), 1)), 11);
+                List.of(RememberedLogin.of(new Login(newer.client(), "OLD", 1, "SSL", "", "", "", "", null), 1)), 11);
 
         assertThat(memory.all(11)).containsExactly(new RememberedLogin(newer, 1, 10, 10, false, 0));
     }

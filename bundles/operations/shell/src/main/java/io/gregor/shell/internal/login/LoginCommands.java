@@ -116,7 +116,10 @@ public final class LoginCommands implements CommandSet {
                 .toList();
         if (named.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no such client=" + Printable.of(name) + " is remembered, client:list shows those that are");
+                    "no such client=" + Printable.of(name) + " is remembered, client:list shows those that are"
+                            + known.missing().stream()
+                                    .map(line -> "; not asked: " + line)
+                                    .collect(Collectors.joining()));
         }
         Set<Login.Client> gone =
                 named.stream().map(KnownClient::client).collect(Collectors.toCollection(LinkedHashSet::new));

@@ -9,7 +9,8 @@ import io.gregor.internal.status.Onset;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.output.LockOutText;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ record LoginRules(ClusterLogins.Known near, long nowMs) {
     private static final long FAILURE_SHOWN_MS = TimeUnit.HOURS.toMillis(25);
 
     /** Where a node cannot know the cause, it takes this many failures during this time to be more than a mistake. */
-    private static final int SERIES = 3;
+    private static final int SERIES = 5;
 
     private static final long SERIES_MS = 10_000;
     private static final int NAMED = 2;
@@ -110,8 +111,11 @@ record LoginRules(ClusterLogins.Known near, long nowMs) {
         return Optional.ofNullable(lockOut).map(possible -> State.UNPROVEN);
     }
 
-    /** Whether a client for which nothing is certain fails again and again, and gets in nowhere. */
+    /** Whether a client for which nothing is certain fails again and again, and gets in nowhere. After a new password, its open connections prove nothing. */
     private boolean onlyFails(KnownClient client, Neighbours neighbours) {
+        if (client.lockOut() != null && isSeries(client.ofUser(), nowMs)) {
+            return true;
+        }
         FailedLogins failures = client.lockOut() == null ? client.ofUser() : client.ofAddress();
         return isSeries(failures, nowMs) && !neighbours.getsIn(client, failures.firstMs());
     }
@@ -148,12 +152,12 @@ record LoginRules(ClusterLogins.Known near, long nowMs) {
                     clients.stream().mapToLong(one -> leftMs(one, nowMs)).min().orElseThrow();
             String when = leftMs < 0
                     ? "has expired"
-                    : "expires on " + Instant.ofEpochMilli(nowMs + leftMs).truncatedTo(ChronoUnit.SECONDS);
+                    : "expires on " + LocalDate.ofInstant(Instant.ofEpochMilli(nowMs + leftMs), ZoneOffset.UTC);
             return Condition.of(
                     finding.state().level,
                     "certificate",
                     finding.listener(),
-                    Printable.of("the certificate of " + who + " at " + listener + " " + when + "; renew it"),
+                    Printable.of("a client's certificate " + when + "; renew it: " + who + " at " + listener),
                     "certificate:list --clients");
         }
         String what =

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** What the other logins from a client's address, on any node, tell about that client. Immutable. */
+/** What this node's logins, and those from a client's address on any node, tell about that client. Immutable. */
 final class Neighbours {
     /** Nobody renews a certificate with a shorter life by hand. */
     private static final long AUTOMATIC_LIFE_MS = TimeUnit.DAYS.toMillis(1);
@@ -24,15 +24,20 @@ final class Neighbours {
                     withPrincipal(one),
                     one.connections() > 0 ? Long.MAX_VALUE : one.last().loginMs(),
                     Math::max);
+            if (one.lockOut() == null) {
+                lastOfId.merge(anywhere(one), one.last().loginMs(), Math::max);
+            }
             if (one.last().hasRenewed()) {
                 renewing.add(one.client().principal());
             }
         }
     }
 
-    /** When this node has last let in its client id from its address, under any principal. */
+    /** When this node has last let in its client id from its address, under any principal, or the same application from anywhere. */
     long lastLoginMs(KnownClient client) {
-        return lastOfId.getOrDefault(withId(client), client.last().loginMs());
+        return Math.max(
+                lastOfId.getOrDefault(withId(client), client.last().loginMs()),
+                lastOfId.getOrDefault(anywhere(client), 0L));
     }
 
     /** Whether its principal is connected to that listener from its address, or has logged in there since this time. */
@@ -54,6 +59,15 @@ final class Neighbours {
                 String.valueOf(one.node()),
                 one.client().clientId(),
                 one.client().address());
+    }
+
+    /** A new pod has another address. */
+    private static List<String> anywhere(KnownClient one) {
+        return List.of(
+                String.valueOf(one.node()),
+                one.client().clientId(),
+                one.client().principal(),
+                one.login().listener());
     }
 
     private static List<String> withPrincipal(KnownClient one) {

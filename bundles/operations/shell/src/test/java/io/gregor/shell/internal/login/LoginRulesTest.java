@@ -31,6 +31,7 @@ class LoginRulesTest {
         int node = 1;
         String principal = "User:ann";
         String protocol = "SSL";
+        String address = "10.0.0.1";
         long loginMs = NOW_MS - 2 * DAY_MS;
         int connections;
         boolean hasRenewed;
@@ -46,10 +47,11 @@ class LoginRulesTest {
 
         KnownClient known() {
             Login login = new Login(
-                    new Login.Client(principal, "job", "10.0.0.1"),
+                    new Login.Client(principal, "job", address),
                     "APPS",
                     9092,
                     protocol,
+                    "",
                     "",
                     "",
                     "",
@@ -152,6 +154,37 @@ class LoginRulesTest {
         assertThat(lines(other)).isEmpty();
     }
 
+    @Test
+    void aConnectedTwinWithTheOldCertificateStaysUnlessCertificatesAreShortLived() {
+        client.lockOut = CERTAIN;
+        client.connections = 1;
+        client.chain = chain(400, 300);
+        other.loginMs = NOW_MS;
+        other.chain = chain(400, 400);
+        assertThat(lines(other)).singleElement().asString().startsWith("WARNING");
+        client.chain = chain(2, 1);
+        assertThat(lines(other)).isEmpty();
+    }
+
+    @Test
+    void aClientThatIsBackInANewPodNoLongerFails() {
+        client.lockOut = CERTAIN;
+        client.ofAddress = ONCE;
+        other.address = "10.0.0.2";
+        other.loginMs = NOW_MS;
+
+        assertThat(lines(other)).singleElement().asString().startsWith("NOTICE");
+    }
+
+    @Test
+    void afterANewPasswordAnOldSessionDoesNotHideFailedLogins() {
+        client.lockOut = POSSIBLE;
+        client.connections = 1;
+        client.ofUser = SERIES;
+
+        assertThat(lines()).singleElement().asString().startsWith("CRITICAL");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "400, 15, false, 0",
@@ -169,7 +202,7 @@ class LoginRulesTest {
 
         assertThat(lines())
                 .hasSize(lines)
-                .allMatch(line -> line.startsWith("WARNING the certificate of job (User:ann)"));
+                .allMatch(line -> line.matches("WARNING a client's certificate expires on .*: job .*"));
     }
 
     @Test
