@@ -49,7 +49,7 @@ class SoundClusterIT {
             operator.run(1, "plugin:enable balance --cluster");
             operator.run(1, "plugin:enable contracts --cluster");
             cluster.topics().create("checked", 3);
-            operator.run(1, "contract:set checked --rule 'value.amount > 0'");
+            operator.run(1, "contract:set checked --rule 'value.amount > 0' --mode reject");
             int base = ExternalListener.freeBase();
             operator.run(1, new ExternalListener(cluster, folder.resolve("external")).add(base));
             operator.awaitQuiet();
