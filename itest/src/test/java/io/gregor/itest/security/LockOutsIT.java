@@ -2,6 +2,7 @@ package io.gregor.itest.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.NodesOfOneCluster;
@@ -108,7 +109,7 @@ class LockOutsIT {
             assertThat(status(4))
                     .contains(
                             "warning",
-                            "since change " + change + ": checkout (User:CN=checkout) " + LACKS,
+                            "since change " + change + ": checkout (User:CN=checkout from 127.0.0.1) " + LACKS,
                             "change:undo " + change);
             assertThat(checkout.isServed()).isTrue();
 
@@ -123,7 +124,21 @@ class LockOutsIT {
         assertThat(JavaLogin.getsIn(port, "checkout", checkout())).isTrue();
         node.restart();
         node.awaitReady();
-        assertThat(run("certificate:list --clients")).contains("CN=checkout");
+        assertThat(new ObjectMapper()
+                        .readTree(run("certificate:list --clients subject=CN=checkout -o json"))
+                        .path(0)
+                        .fieldNames())
+                .toIterable()
+                .containsExactly(
+                        "listener",
+                        "subject",
+                        "issuer",
+                        "serial",
+                        "untilMs",
+                        "leftMs",
+                        "clientId",
+                        "address",
+                        "seenMs");
 
         assertThat(JavaLogin.getsIn(port, "stranger", Map.of())).isFalse();
         status(0);

@@ -39,6 +39,7 @@ class ShellJsonIT {
             "acl:remove",
             "acl:test",
             "certificate:list",
+            "certificate:list --clients",
             "client:explain",
             "filter:list",
             "reassignment:list",
@@ -72,6 +73,7 @@ class ShellJsonIT {
         Stream.of(
                         "change:show " + change.get("change"),
                         "change:undo --dry-run " + change.get("change"),
+                        "client:forget '*' --dry-run",
                         "config:reload --dry-run",
                         "config:set max.connections.per.ip=998 --dry-run",
                         "config:unset max.connections.per.ip --dry-run",

@@ -63,7 +63,9 @@ public final class MissingFolders implements StatusSource {
                             found = find(logs.manager());
                             return true;
                         },
-                        task -> logs.scheduler().scheduleOnce("missing-folders", task));
+                        task -> {
+                            var unused = logs.scheduler().scheduleOnce("missing-folders", task);
+                        });
             }
             return search;
         }

@@ -206,9 +206,9 @@ record LoginRules(ClusterLogins.Known near, long nowMs) {
 
     private static String name(KnownClient known) {
         Login.Client client = known.client();
-        String id = client.clientId().isEmpty() ? client.address() : client.clientId();
-        return client.principal().equals(KafkaPrincipal.ANONYMOUS.toString())
-                ? id
-                : id + " (" + client.principal() + ")";
+        String id = client.clientId().isEmpty() ? "-" : client.clientId();
+        return id + " ("
+                + (client.principal().equals(KafkaPrincipal.ANONYMOUS.toString()) ? "" : client.principal() + " ")
+                + "from " + client.address() + ")";
     }
 }

@@ -73,11 +73,13 @@ class LoginRulesTest {
     void aLockedOutClientIsANoticeThenAWarningWhileConnectedAndCriticalWhileItFails() {
         client.lockOut = CERTAIN;
         assertThat(lines())
-                .containsExactly("NOTICE job (User:ann) could not connect again to listener=APPS, because of this");
+                .containsExactly(
+                        "NOTICE job (User:ann from 10.0.0.1) could not connect again to listener=APPS, because of this");
         client.connections = 1;
-        assertThat(lines()).singleElement().asString().startsWith("WARNING job (User:ann) could not");
+        assertThat(lines()).singleElement().asString().startsWith("WARNING job (User:ann from 10.0.0.1) could not");
         client.ofAddress = ONCE;
-        assertThat(lines()).containsExactly("CRITICAL listener=APPS rejects job (User:ann), because of this");
+        assertThat(lines())
+                .containsExactly("CRITICAL listener=APPS rejects job (User:ann from 10.0.0.1), because of this");
     }
 
     @Test
@@ -103,7 +105,7 @@ class LoginRulesTest {
         assertThat(lines())
                 .singleElement()
                 .asString()
-                .startsWith("CRITICAL listener=APPS rejects job (User:ann): the login fails");
+                .startsWith("CRITICAL listener=APPS rejects job (User:ann from 10.0.0.1): the login fails");
         other.node = 2;
         other.connections = 1;
         assertThat(lines(other)).isEmpty();
@@ -116,9 +118,11 @@ class LoginRulesTest {
         client.ofAddress = SERIES;
         assertThat(lines())
                 .containsExactly(
-                        "NOTICE job (User:ann) may not be able to connect again to listener=APPS, because of that");
+                        "NOTICE job (User:ann from 10.0.0.1) may not be able to connect again to listener=APPS, because of that");
         client.connections = 0;
-        assertThat(lines()).containsExactly("CRITICAL listener=APPS rejects job (User:ann), perhaps because of that");
+        assertThat(lines())
+                .containsExactly(
+                        "CRITICAL listener=APPS rejects job (User:ann from 10.0.0.1), perhaps because of that");
     }
 
     @Test
@@ -141,7 +145,7 @@ class LoginRulesTest {
         client.ofAddress = ONCE;
         other.loginMs = NOW_MS;
 
-        assertThat(lines(other)).singleElement().asString().startsWith("NOTICE job could not");
+        assertThat(lines(other)).singleElement().asString().startsWith("NOTICE job (from 10.0.0.1) could not");
     }
 
     @Test
