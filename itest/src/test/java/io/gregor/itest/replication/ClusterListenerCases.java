@@ -62,7 +62,8 @@ public class ClusterListenerCases {
             runAsOneChange(1, external.add(base));
             external.awaitServed(base);
 
-            runAsOneChange(2, external.move(moved));
+            runAsOneChange(
+                    2, external.move(moved), "it has another port, and the old one may be among the bootstrap servers");
             external.awaitServed(moved);
             external.awaitFree(base);
 
@@ -77,7 +78,7 @@ public class ClusterListenerCases {
                         .doesNotContain("change:undo cannot");
                 assertServed(client);
             }
-            runAsOneChange(1, external.remove());
+            runAsOneChange(1, external.remove(), "the listener is removed");
             external.awaitGone(moved);
 
             runAsOneChange(1, "change:undo");
@@ -194,9 +195,14 @@ public class ClusterListenerCases {
     }
 
     /** Runs a command, which must add one line to the journal of the whole cluster. */
-    private void runAsOneChange(int broker, String command) throws IOException {
+    /** The command must warn of lock-outs for these causes, and of nothing else. */
+    private void runAsOneChange(int broker, String command, String... causes) throws IOException {
         long beganMs = System.currentTimeMillis();
-        assertThat(external.run(broker, command)).doesNotContain("warning");
+        assertThat(external.run(broker, command)
+                        .lines()
+                        .filter(line -> line.contains("warning"))
+                        .map(line -> line.replaceFirst(".* connect again to listener=EXTERNAL, because ", "")))
+                .containsExactly(causes);
         assertThat(rows("change:list"))
                 .filteredOn(row -> row.get("timeMs").asLong() >= beganMs)
                 .as(command)

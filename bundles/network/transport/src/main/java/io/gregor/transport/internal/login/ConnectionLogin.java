@@ -38,7 +38,7 @@ public final class ConnectionLogin {
     /** Notes a request. Only the first ones cost anything. */
     public void requested(short apiKey, String clientId) {
         if (!isIn) {
-            isIn = clients.provesLogin(apiKey, clientId);
+            isIn = clients.provesLogin(apiKey, clientId, channel);
             hasTried |= apiKey == ApiKeys.SASL_HANDSHAKE.id;
             if (isIn) {
                 login = clients.add(connection, clientId, socket.socket().getLocalPort(), channel);

@@ -44,8 +44,7 @@ public record Entrance(int port, ListenerChannels channels, @Nullable LoginJudge
                 channels.authenticator().part() instanceof LoginJudge own ? own.judge(login, nowMs) : Optional.empty(),
                 port == login.port()
                         ? Optional.empty()
-                        : LockOut.possible(
-                                "it has left port " + login.port() + ", which may be among the bootstrap servers")));
+                        : LockOut.possible("it has another port, and the old one may be among the bootstrap servers")));
     }
 
     @Override

@@ -69,9 +69,10 @@ public final class RoleLogins {
     }
 
     /** Whether a request shows that its client has got in. Health checks and clients of another protocol send the others too. */
-    boolean provesLogin(short apiKey, String clientId) {
+    boolean provesLogin(short apiKey, String clientId, SecureChannel channel) {
         if (apiKey == ApiKeys.API_VERSIONS.id) {
-            return role == Role.CONTROLLER && Login.Client.nodeOf(clientId).isPresent();
+            return channel.hasAuthenticator()
+                    || (role == Role.CONTROLLER && Login.Client.nodeOf(clientId).isPresent());
         }
         return apiKey != ApiKeys.SASL_HANDSHAKE.id && apiKey != ApiKeys.SASL_AUTHENTICATE.id;
     }
