@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -53,22 +54,25 @@ final class LoginMemory {
 
     /** Notes a login, and returns the copy that the connection should keep. */
     Login add(Login login, long nowMs) {
-        Login kept = put(login, nowMs);
-        if (kept == login) {
+        Optional<Login> same = put(login, nowMs);
+        if (same.isEmpty()) {
             onChange.run();
         }
-        return kept;
+        return same.orElse(login);
     }
 
-    private synchronized Login put(Login login, long nowMs) {
+    /** Returns the client's previous login if it equals this one. */
+    private synchronized Optional<Login> put(Login login, long nowMs) {
         RememberedLogin before = logins.get(login.client());
-        Login kept = before != null && before.login().equals(login) ? before.login() : login;
+        Optional<Login> same =
+                Optional.ofNullable(before).map(RememberedLogin::login).filter(login::equals);
+        Login kept = same.orElse(login);
         logins.put(kept.client(), before == null ? RememberedLogin.of(kept, nowMs) : before.replacedBy(kept, nowMs));
         failures.putIfAbsent(Source.of(kept, ""), FailedLogins.NONE);
         if (!kept.user().isEmpty()) {
             failures.put(Source.of(kept, kept.user()), FailedLogins.NONE);
         }
-        if (kept == login) {
+        if (same.isEmpty()) {
             addedChainChars +=
                     login.certificate().map(chain -> chain.encoded().length()).orElse(0);
             if (logins.size() > Crowding.MAX_CLIENTS + Crowding.MAX_CLIENTS / SLACK_DIVISOR
@@ -77,7 +81,7 @@ final class LoginMemory {
                 trim(nowMs);
             }
         }
-        return kept;
+        return same;
     }
 
     /** Adds what an earlier run has remembered, unless the client has logged in since. */
