@@ -2,6 +2,7 @@ package io.gregor.http.internal;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.CertificateRow;
+import io.gregor.shared.jmx.CertificateMetrics;
 import io.gregor.shared.jmx.PlatformBeans;
 import java.lang.management.ManagementFactory;
 import java.util.List;

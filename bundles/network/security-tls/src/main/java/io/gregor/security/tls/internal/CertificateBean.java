@@ -1,5 +1,6 @@
 package io.gregor.security.tls.internal;
 
+import io.gregor.shared.jmx.CertificateMetrics;
 import javax.management.NotCompliantMBeanException;
 import javax.management.StandardMBean;
 import org.apache.kafka.common.utils.Time;

@@ -2,7 +2,6 @@ package io.gregor.security.tls.internal;
 
 import io.gregor.internal.login.Chain;
 import io.gregor.shared.fault.Causes;
-import io.gregor.shared.pem.PemSslEngineFactory;
 import io.gregor.shared.tls.BoringSslTerms;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -17,7 +16,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import org.apache.kafka.common.config.SslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /** Judges the certificates of clients by one set of stores, with the trust manager that a handshake uses. Shared: any thread. */
@@ -95,13 +93,11 @@ final class ClientTrust {
 
     /** Returns null if a plugin decides whom to trust. Its code is called for handshakes only. */
     private static @Nullable X509TrustManager manager(Stores stores) {
-        String ofJdk = TrustManagerFactory.getDefaultAlgorithm();
-        if (!(stores.engines() instanceof PemSslEngineFactory)
-                || !ofJdk.equals(stores.settings().getOrDefault(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG, ofJdk))) {
+        if (!stores.hasTrustManagerOfJdk()) {
             return null;
         }
         try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(ofJdk);
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(stores.engines().truststore());
             return (X509TrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException impossible) {

@@ -96,7 +96,7 @@ final class ServerTrust {
         }
     }
 
-    /** A client whose name the earlier certificate did not have either does not verify names. */
+    /** If the earlier certificate lacked the name too, the client does not verify names, and loses nothing. */
     private Optional<LockOut> ofName(X509Certificate before, String serverName) throws CertificateException {
         List<String> candidates = serverName.isEmpty()
                 ? HostNames.unannounced(before)

@@ -53,13 +53,18 @@ record Stores(
         return chains;
     }
 
+    /** Whether the JDK decides whom to trust, and no plugin. */
+    boolean hasTrustManagerOfJdk() {
+        String ofJdk = TrustManagerFactory.getDefaultAlgorithm();
+        return engines instanceof PemSslEngineFactory
+                && ofJdk.equals(settings.getOrDefault(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG, ofJdk));
+    }
+
     /** Whether a node that connects with these settings verifies host names, and by the rules of the JDK. */
     boolean verifiesHostNames() {
 
-        String ofJdk = TrustManagerFactory.getDefaultAlgorithm();
-        return engines instanceof PemSslEngineFactory
+        return hasTrustManagerOfJdk()
                 && StoreReader.isKeyManagerOfJdk(settings)
-                && ofJdk.equals(settings.getOrDefault(SslConfigs.SSL_TRUSTMANAGER_ALGORITHM_CONFIG, ofJdk))
                 && settings.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG) instanceof String algorithm
                 && !algorithm.isBlank();
     }

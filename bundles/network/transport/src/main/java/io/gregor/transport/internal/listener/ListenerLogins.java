@@ -34,7 +34,7 @@ public final class ListenerLogins implements KnownClients {
         this.socketServer = socketServer;
     }
 
-    /** Returns the judge of a listener with this port and these channels, which a listener that waits lacks. */
+    /** Returns the judge of a listener. One that waits for its settings has no usable channels, and judges nobody. */
     static LoginJudge judge(int port, @Nullable ListenerChannels channels) {
         return channels == null || AwaitedSecurity.isUsedBy(channels) ? Entrance.UNKNOWN : Entrance.of(port, channels);
     }
@@ -100,7 +100,7 @@ public final class ListenerLogins implements KnownClients {
                         + nodes.get(0).client().clientId());
     }
 
-    /** Of a node, only the last login counts, and only while the node is registered. What it may or may not trust is left to it. */
+    /** Keeps of each registered node only its last login, unless the finding about it is uncertain. Other clients all stay. */
     private List<KnownClient> relevant(List<KnownClient> all) {
         if (socketServer.role() != Role.CONTROLLER) {
             return all;

@@ -30,7 +30,7 @@ final class BrokerFindings {
         Optional.ofNullable(released.lockedOut()).ifPresentOrElse(lockedOut::addAll, () -> older.add(broker));
     }
 
-    /** Adds them to the output of a change of these keys. That has this broker's warnings already, which has prepared it twice. */
+    /** Adds the findings to a command's output. This broker prepares a change twice, so the output has its warnings already. */
     Details addTo(Details result, Collection<String> keys) {
         result.warnings().forEach(warnings::remove);
         losses.retainAll(warnings);

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
@@ -99,20 +98,23 @@ public final class ClusterLogins implements PeerOperation {
                         limit);
     }
 
-    /** Has all nodes forget these clients, and returns those that stay because they are connected. */
-    Known forget(Set<Login.Client> clients) {
-        return ask(TO_FORGET, new Call(null, clients), LIMIT);
+    /** Has all nodes forget these clients, and returns a line for each node that has not answered. */
+    List<String> forget(Set<Login.Client> clients) {
+        return ask(TO_FORGET, new Call(null, clients), LIMIT).missing();
     }
 
     private Known answer(String operation, Call call) {
-        Set<String> addresses = call.addresses();
-        Predicate<KnownClient> isWanted =
-                one -> addresses == null || addresses.contains(one.client().address());
         if (operation.equals(TO_FORGET)) {
             roles.forEach(role -> role.forget(call.clients()));
-            isWanted = one -> call.clients().contains(one.client());
+            return new Known(List.of(), List.of());
         }
-        return new Known(own().stream().filter(isWanted).toList(), List.of());
+        Set<String> addresses = call.addresses();
+        return new Known(
+                own().stream()
+                        .filter(one -> addresses == null
+                                || addresses.contains(one.client().address()))
+                        .toList(),
+                List.of());
     }
 
     private Known ask(String operation, Call call, Duration limit) {

@@ -35,7 +35,7 @@ public final class LockOutWarnings {
     }
 
     /** Whether a user may see who connects. It is the right that {@code connection:list} needs. */
-    public static boolean seesClients(Caller caller) {
+    private static boolean seesClients(Caller caller) {
         return caller.may(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
     }
 
@@ -60,11 +60,17 @@ public final class LockOutWarnings {
 
     /** Returns the warnings about all clients that a listener locks out now, on this node or on all. */
     public List<String> ofListener(String listener, boolean isOfCluster) {
-        return of((isOfCluster ? logins.all().clients() : logins.own())
-                .stream()
-                        .filter(one ->
-                                one.lockOut() != null && one.login().listener().equals(listener))
-                        .toList());
+        if (!isOfCluster) {
+            return of(lockedOutOf(listener, logins.own()));
+        }
+        ClusterLogins.Known all = logins.all();
+        return LockOutText.warnings(all.current(lockedOutOf(listener, all.clients())), Time.SYSTEM.milliseconds());
+    }
+
+    private static List<KnownClient> lockedOutOf(String listener, List<KnownClient> clients) {
+        return clients.stream()
+                .filter(one -> one.lockOut() != null && one.login().listener().equals(listener))
+                .toList();
     }
 
     /** Returns the notes with which the journal keeps these warnings. */

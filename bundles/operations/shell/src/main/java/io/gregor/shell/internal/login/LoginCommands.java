@@ -132,8 +132,7 @@ public final class LoginCommands implements CommandSet {
         if (gone.size() < all) {
             warnings.add("connected clients stay: clients=" + (all - gone.size()));
         }
-        (isDryRun ? known : logins.forget(gone))
-                .missing()
+        (isDryRun ? known.missing() : logins.forget(gone))
                 .forEach(line -> warnings.add("it may still be remembered on " + line));
 
         Table table = new Table("PRINCIPAL", "CLIENT=clientId", "ADDRESS");

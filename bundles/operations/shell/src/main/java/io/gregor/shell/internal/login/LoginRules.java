@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record LoginRules(ClusterLogins.Known near, long nowMs) {
     static final String CHECK = "lock-out";
 
-    /** The limit for the listeners' own certificates too. */
+    /** The same limit as for the listeners' own certificates. */
     private static final long SOON_MS = TimeUnit.DAYS.toMillis(14);
 
     /** A client that renews by itself has had time to do so when only this part of a certificate's life is left. */
@@ -183,7 +183,7 @@ record LoginRules(ClusterLogins.Known near, long nowMs) {
                 : onset(finding, clients.get(0)).map(line::withOnset).orElse(line);
     }
 
-    /** A change of settings has noted its time. One of a password cannot know that it locks anybody out. */
+    /** Returns when the lock-out began. The transport notes that for a judged change; for a wrong password, the first failure tells. */
     private static Optional<Onset> onset(Finding finding, KnownClient client) {
         String name = Pattern.quote(finding.listener().toLowerCase(Locale.ROOT));
         String own = "(listener\\.name|cluster\\.listener|node\\.listener)\\." + name;

@@ -1,7 +1,7 @@
-package io.gregor.security.tls.internal;
+package io.gregor.shared.jmx;
 
 /**
- * The attributes of {@link CertificateBean}; public because JMX requires it. Times are in milliseconds. Shared: any
+ * The attributes of the MBean of a key store or trust store; public because JMX requires it. Times are in milliseconds. Shared: any
  * thread.
  */
 public interface CertificateMetrics {
