@@ -28,13 +28,13 @@
     <module>sdk/testkit</module>
     <module>sdk/rules</module>
     <module>sdk/gregor-client</module>
-    <module>bundles/operations/node</module>
+    <module>bundles/runtime/node</module>
     <module>bundles/network/transport</module>
     <module>bundles/network/dispatch</module>
     <module>bundles/network/security-tls</module>
     <module>bundles/network/security-sasl</module>
     <module>bundles/network/quotas</module>
-    <module>bundles/operations/plugins</module>
+    <module>bundles/runtime/plugins</module>
     <module>bundles/data/metadata</module>
     <module>bundles/data/controller</module>
     <module>bundles/data/storage</module>
@@ -52,7 +52,7 @@
     <module>bundles/handlers/handlers-groups</module>
     <module>bundles/handlers/handlers-transactions</module>
     <module>bundles/handlers/handlers-admin</module>
-    <module>bundles/operations/shell</module>
+    <module>bundles/runtime/shell</module>
     <module>bundles/operations/http</module>
     <module>bundles/operations/prometheus</module>
     <module>bundles/operations/console</module>

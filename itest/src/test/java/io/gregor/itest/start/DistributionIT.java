@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class DistributionIT {
     private static final Path ENGINE_LIBRARIES = Path.of("../bundles/base/engine/target/lib");
     private static final Path PROMETHEUS_LIBRARIES = Path.of("../bundles/operations/prometheus/target/lib");
-    private static final Path PLUGINS_LIBRARIES = Path.of("../bundles/operations/plugins/target/lib");
+    private static final Path PLUGINS_LIBRARIES = Path.of("../bundles/runtime/plugins/target/lib");
 
     @Test
     void archiveHasTheManualAndTheLicences() throws IOException {
@@ -107,7 +107,7 @@ class DistributionIT {
                 Path.of("../bundles/operations/schemas/target/lib"),
                 Path.of("../bundles/shipped-plugins/transforms/target/lib"),
                 PLUGINS_LIBRARIES,
-                Path.of("../bundles/operations/shell/target/lib"))) {
+                Path.of("../bundles/runtime/shell/target/lib"))) {
             try (Stream<Path> files = Files.walk(folder)) {
                 files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".jar"))

@@ -41,7 +41,7 @@ class UpdateHeadersTest {
 
     @Test
     void onlyTheBundleThatRunsTheUpdateIsLastAndNothingWaitsForIt() throws IOException {
-        Path plugins = ROOT.resolve("bundles/operations/plugins");
+        Path plugins = ROOT.resolve("bundles/runtime/plugins");
 
         assertThat(bundles()).filteredOn(bundle -> headerOf(bundle).isLast()).containsExactly(plugins);
         assertThat(headerOf(plugins).holds()).isEmpty();
