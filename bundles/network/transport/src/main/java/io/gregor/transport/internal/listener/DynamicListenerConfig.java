@@ -263,11 +263,13 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         }
         Endpoint wanted = assignment.endpoint();
         int port = assigned.map(previous -> previous.port().port()).orElse(wanted.port());
-        Acceptor acceptor = Acceptor.bind(
-                transport,
-                new Endpoint(wanted.listener(), wanted.securityProtocol(), wanted.host(), port),
-                TransportSettings.of(change.after().values()),
-                prepared.leavingPorts());
+        Acceptor acceptor = socketServer
+                .factory()
+                .acceptor(
+                        new Endpoint(wanted.listener(), wanted.securityProtocol(), wanted.host(), port),
+                        change.after(),
+                        TransportSettings.of(change.after().values()),
+                        prepared.leavingPorts());
         prepared.bound(acceptor);
         return acceptor;
     }

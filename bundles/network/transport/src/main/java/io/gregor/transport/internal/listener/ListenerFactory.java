@@ -11,6 +11,7 @@ import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.InterBrokerKeys;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
+import io.gregor.transport.internal.connection.TransportSettings;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerLimits;
 import io.gregor.transport.internal.limits.QuotaSettings;
 import io.gregor.transport.internal.security.HandshakeExecutor;
@@ -20,6 +21,7 @@ import io.gregor.transport.internal.security.SecurityBundles;
 import io.gregor.transport.internal.security.SecurityParts;
 import io.gregor.transport.internal.security.SecurityServices;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,20 +34,32 @@ final class ListenerFactory {
     private final Role role;
     private final TransportContext transport;
     private final SecurityServices security;
+    private final PickedPorts pickedPorts;
     private final AtomicInteger processorIds = new AtomicInteger();
 
-    ListenerFactory(Role role, TransportContext transport, SecurityServices security) {
+    ListenerFactory(Role role, TransportContext transport, SecurityServices security, Path home) {
         this.role = role;
         this.transport = transport;
         this.security = security;
+        this.pickedPorts = new PickedPorts(home, role);
     }
 
     /** Binds the port and returns a listener that has no channels yet. */
     Listener bind(Endpoint endpoint, NodeConfig config) {
         ListenerSettings settings = ListenerSettings.of(endpoint, config.values());
         ListenerLimits limits = QuotaSettings.of(ListenerName.normalised(endpoint.listener()), config.values());
-        Acceptor acceptor = Acceptor.bind(transport, endpoint, transport.settings(), List.of());
+        Acceptor acceptor = acceptor(endpoint, config, transport.settings(), List.of());
         return listener(new Listener.Setup(endpoint, settings, null, acceptor), limits);
+    }
+
+    /** Binds the address as {@link Acceptor#bind} does. Port 0 gets the listener's last port if that is free. */
+    Acceptor acceptor(Endpoint endpoint, NodeConfig config, TransportSettings settings, List<ListeningSocket> leaving) {
+        return pickedPorts.bind(endpoint, config, address -> Acceptor.bind(transport, address, settings, leaving));
+    }
+
+    /** Remembers the port of a setup that takes effect. */
+    void rememberPort(Listener.Setup setup) {
+        pickedPorts.remember(setup.configured(), setup.acceptor().port().port());
     }
 
     /** Returns a prepared listener with the socket and the channels of a predecessor. */
@@ -74,6 +88,7 @@ final class ListenerFactory {
     }
 
     Listener listener(Listener.Setup setup, ListenerLimits limits) {
+        rememberPort(setup);
         ListenerName name = ListenerName.normalised(setup.configured().listener());
         return new Listener(
                 transport,

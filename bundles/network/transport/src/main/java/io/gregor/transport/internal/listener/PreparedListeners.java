@@ -221,6 +221,7 @@ final class PreparedListeners implements PreparedChange {
                 socketServer.openNew(listener, change.made());
             } else {
                 listener.become(change.setup());
+                socketServer.factory().rememberPort(change.setup());
                 if (!change.made().isEmpty()) {
                     draining.add(listener.replaceProcessors(
                             change.made(), transport.settings().drainTimeoutMs()));

@@ -128,7 +128,7 @@ public final class SocketServer {
 
     ListenerFactory newFactory() {
         transport.quotas().limits(QuotaSettings.of(config.values()), name -> QuotaSettings.of(name, config.values()));
-        return new ListenerFactory(role, transport, security);
+        return new ListenerFactory(role, transport, security, config.home());
     }
 
     /** Takes listeners that are open already, instead of {@link #bind} and {@link #open}. {@link #show} must follow. */
