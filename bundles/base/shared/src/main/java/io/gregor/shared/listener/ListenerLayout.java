@@ -228,6 +228,11 @@ public final class ListenerLayout {
         return scope == Scope.NODE ? new ListenerLayout(file, cluster, next) : new ListenerLayout(file, next, expanded);
     }
 
+    /** Returns the layout in which these are the node's {@link #own} values. */
+    public ListenerLayout withOwn(Map<String, String> next) {
+        return new ListenerLayout(file, cluster, next);
+    }
+
     /** Returns the layout after a reload of the file. */
     public ListenerLayout withFile(NodeConfig next) {
         return new ListenerLayout(next, cluster, stored);

@@ -5,6 +5,8 @@ import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.listener.ListenerLayout;
 import io.gregor.shared.text.Printable;
 import java.util.Collections;
 import java.util.List;
@@ -90,7 +92,9 @@ final class ChangeReports {
     }
 
     /** Records values from the metadata log that were not changed through this node. */
-    void changedElsewhere(StoredValues before, StoredValues now, Map<String, String> notApplied) {
+    void changedElsewhere(NodeConfig file, StoredValues before, StoredValues now, Map<String, String> notApplied) {
+        ListenerLayout from = new ListenerLayout(file, before.cluster(), before.node());
+        ListenerLayout to = new ListenerLayout(file, now.cluster(), now.node());
         for (Scope scope : Scope.values()) {
             Set<String> keys = now.differing(scope, before);
             if (!keys.isEmpty()) {
@@ -108,7 +112,9 @@ final class ChangeReports {
                                 unapplied.isEmpty() ? JournalLine.APPLIED : "not applied: " + unapplied,
                                 true,
                                 unapplied.isEmpty() ? State.APPLIED : State.OTHER),
-                        NO_NUMBER));
+                        NO_NUMBER,
+                        "",
+                        OwnLists.of(scope, keys, from, to)));
             }
         }
     }

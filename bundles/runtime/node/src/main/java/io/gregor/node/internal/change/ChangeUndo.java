@@ -49,6 +49,8 @@ final class ChangeUndo {
         if (line != null && refusal() == null) {
             JournalEntry entry = journal.withValues(line);
             openKeys(entry).forEach(key -> values.put(key, entry.before().get(key)));
+            OwnLists lists = line.ownLists();
+            return lists == null ? values : lists.undo(stored, values);
         }
         return values;
     }

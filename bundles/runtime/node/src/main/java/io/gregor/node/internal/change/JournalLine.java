@@ -13,14 +13,16 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change as a line of the journal. Immutable.
  *
  * @param undoes the number of the change that this one undoes, or -1
  * @param sealed the values of plugins' keys for an undo, as {@link JournalSeal} encrypts them; empty without any
+ * @param ownLists null if the entry shows no list of the node, and in journals of release 0.4 and earlier
  */
-record JournalLine(JournalEntry entry, long undoes, String sealed) {
+record JournalLine(JournalEntry entry, long undoes, String sealed, @Nullable OwnLists ownLists) {
     static final String APPLIED = "applied";
 
     private static final String SOURCE = "source";
@@ -30,6 +32,7 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
     private static final String OF_SETTINGS = "ofSettings";
 
     private static final String SEALED = "sealed";
+    private static final String OWN_LISTS = "ownLists";
     private static final String OFFSET = "offset";
     private static final String NOTES = "notes";
 
@@ -48,7 +51,7 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     JournalLine(JournalEntry entry, long undoes) {
-        this(entry, undoes, "");
+        this(entry, undoes, "", null);
     }
 
     boolean isApplied() {
@@ -66,7 +69,8 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
                 + entry.result().length()
                 + chars(entry.before())
                 + chars(entry.after())
-                + sealed.length();
+                + sealed.length()
+                + (ownLists == null ? 0 : chars(ownLists.before()) + chars(ownLists.after()));
     }
 
     private static long chars(Map<String, String> values) {
@@ -131,11 +135,11 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
 
     /** Returns a copy with another result. */
     JournalLine with(State state, String result) {
-        return new JournalLine(entry.with(state, result), undoes, sealed);
+        return new JournalLine(entry.with(state, result), undoes, sealed, ownLists);
     }
 
     JournalLine with(EntryContext context) {
-        return new JournalLine(entry.with(context), undoes, sealed);
+        return new JournalLine(entry.with(context), undoes, sealed, ownLists);
     }
 
     /** Returns the entry for display. Its result names the change that it undoes and the change that undid it. */
@@ -169,6 +173,11 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
         if (!entry.context().notes().isEmpty()) {
             new TreeMap<>(entry.context().notes()).forEach(line.putObject(NOTES)::put);
         }
+        if (ownLists != null) {
+            ObjectNode lists = line.putObject(OWN_LISTS);
+            ownLists.before().forEach(lists.putObject("before")::put);
+            ownLists.after().forEach(lists.putObject("after")::put);
+        }
         if (!sealed.isEmpty()) {
             line.put(SEALED, sealed);
         }
@@ -192,13 +201,15 @@ record JournalLine(JournalEntry entry, long undoes, String sealed) {
                     values(line.path("after")),
                     line.path("result").asText(),
                     line.path(OF_SETTINGS).asBoolean(true));
+            JsonNode lists = line.path(OWN_LISTS);
             return new JournalLine(
                     entry.withState(line.path(STATE).asText())
                             .with(EntryContext.NONE
                                     .at(line.path(OFFSET).asLong(-1))
                                     .with(values(line.path(NOTES)))),
                     line.path("takesBack").asLong(-1),
-                    line.path(SEALED).asText());
+                    line.path(SEALED).asText(),
+                    lists.isObject() ? new OwnLists(values(lists.path("before")), values(lists.path("after"))) : null);
         } catch (DateTimeException | ArithmeticException noTime) {
             throw new IllegalArgumentException("no time: " + json, noTime);
         }

@@ -49,7 +49,10 @@ final class JournalSeal {
                 entry.with(withoutPasswords(entry.before()), withoutPasswords(entry.after()), hidden.result());
         boolean isNeeded = entry.isOfSettings() && line.isApplied() && !kept.equals(hidden);
         return new JournalLine(
-                hidden, line.undoes(), isNeeded ? encrypt(new JournalLine(kept, line.undoes()).json()) : line.sealed());
+                hidden,
+                line.undoes(),
+                isNeeded ? encrypt(new JournalLine(kept, line.undoes()).json()) : line.sealed(),
+                line.ownLists());
     }
 
     /** Returns the entry with the values that were kept. They stay hidden if the key is lost. */

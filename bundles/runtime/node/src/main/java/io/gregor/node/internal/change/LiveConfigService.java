@@ -10,6 +10,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.Settings;
+import io.gregor.shared.keys.ListenerLayoutKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,11 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
     public CompletableFuture<Map<String, @Nullable String>> undoValues(long number) {
         Map<String, @Nullable String> found = new TreeMap<>();
         return thread.done(() -> found.putAll(new ChangeUndo(journal, values.layout(), number).values()))
-                .thenApply(done -> found);
+                .thenApply(done -> {
+                    // The node derives its note itself, so the user needs no right to change it.
+                    found.remove(ListenerLayoutKeys.COPIES);
+                    return found;
+                });
     }
 
     @Override

@@ -229,8 +229,15 @@ final class PendingChange {
                                 result,
                                 true,
                                 outcome),
-                        undoes);
+                        undoes,
+                        "",
+                        outcome == Journal.State.REFUSED ? null : ownLists());
         return line;
+    }
+
+    private @Nullable OwnLists ownLists() {
+        LayoutChange change = effect();
+        return OwnLists.of(change.scope(), change.recordedKeys(), change.before(), change.after());
     }
 
     private Map<String, String> recorded(ListenerLayout layout) {

@@ -320,7 +320,7 @@ final class Reconfiguration {
     /** Applies a change made through another node. */
     private void onChangedElsewhere(StoredValues before, StoredValues now) {
         applyBelowPending();
-        reports.changedElsewhere(before, now, values.notApplied());
+        reports.changedElsewhere(values.fixed(), before, now, values.notApplied());
     }
 
     /** Does not wait for the pending change, so that a trial can end while the controller is away. */
