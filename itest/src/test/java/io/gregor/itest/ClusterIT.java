@@ -8,6 +8,7 @@ import io.gregor.itest.plugins.RecordFilterCases;
 import io.gregor.itest.plugins.RolloutCases;
 import io.gregor.itest.plugins.TopicRuleCases;
 import io.gregor.itest.plugins.services.PluginServicesCases;
+import io.gregor.itest.replication.ClusterDefaultCases;
 import io.gregor.itest.replication.ClusterListenerCases;
 import io.gregor.itest.replication.DamageCases;
 import io.gregor.itest.replication.DrainCases;
@@ -44,6 +45,9 @@ class ClusterIT {
 
     @Nested
     class ClusterListener extends ClusterListenerCases {}
+
+    @Nested
+    class ClusterDefault extends ClusterDefaultCases {}
 
     @Nested
     class MixedCluster extends MixedClusterCases {}

@@ -85,7 +85,7 @@ class ShellJsonIT {
                         "listener:remove JSON --dry-run",
                         "listener:set JSON max.connections=9 --dry-run",
                         "plugin:show io.gregor.example-echo",
-                        "processors:set 5 --stepwise --dry-run",
+                        "processors:set 5 --stepwise --cluster --dry-run",
                         "quota:set --client json producer_byte_rate=1 --dry-run",
                         "quota:unset --client json --dry-run",
                         "replica:show json-0",

@@ -77,6 +77,10 @@ record ListenerCopies(Map<String, String> digests, Map<String, String> wholeList
                 .toList();
     }
 
+    boolean isCopy(String key, Map<String, String> stored) {
+        return digests.containsKey(key) && isAsWritten(key, stored);
+    }
+
     private boolean isAsWritten(String key, Map<String, String> stored) {
         return Optional.ofNullable(stored.get(key)).map(Fingerprint::of).equals(Optional.ofNullable(digests.get(key)));
     }
@@ -87,7 +91,7 @@ record ListenerCopies(Map<String, String> digests, Map<String, String> wholeList
      */
     Map<String, String> withoutCopies(Map<String, String> stored, ListenerLists file) {
         Map<String, String> own = new TreeMap<>(stored);
-        own.keySet().removeIf(key -> digests.containsKey(key) && isAsWritten(key, stored));
+        own.keySet().removeIf(key -> isCopy(key, stored));
         List<String> replaced = replacedLists(stored);
         ListenerLists asStored = file.under(stored);
         for (String key : ListenerLayoutKeys.LISTS) {

@@ -85,6 +85,13 @@ public final class ListenerLayout {
         return new ListenerLayout(live.reloaded().orElse(start), live.stored(Scope.CLUSTER), live.stored(Scope.NODE));
     }
 
+    /** Returns the keys of any node's stored values, without those that the node has stored as copies. */
+    public static Set<String> keysWithoutCopies(Map<String, String> stored) {
+        Set<String> keys = new TreeSet<>(stored.keySet());
+        ListenerCopies.in(stored).ifPresent(note -> keys.removeIf(key -> note.isCopy(key, stored)));
+        return keys;
+    }
+
     private ListenerLists withNode(ListenerLists beneath) {
         ListenerLists next = beneath;
         for (Map.Entry<String, String> one : own.entrySet()) {

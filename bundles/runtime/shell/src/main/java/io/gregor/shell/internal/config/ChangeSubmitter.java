@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -71,6 +72,9 @@ public final class ChangeSubmitter {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<NodeReconfigurable> parts = List.of();
+
+    @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable KRaftMetadataCache metadata;
 
     /** Called by Declarative Services. */
     @Activate
@@ -118,18 +122,41 @@ public final class ChangeSubmitter {
      * Applies an edit as the options {@code --dry-run}, {@code --stepwise} and {@code --skip} ask. While it waits, it prints
      * how many connections each draining listener has left.
      *
-     * @return the changed values and the report of the follow-up work
+     * @return the changed values, the report of the follow-up work, and the nodes whose own values hide new defaults
      * @throws IllegalArgumentException if it is refused, with the reason
      */
     public Details apply(Invocation call, ConfigEdit edit) {
+        return apply(call, edit, isOfClusterListener(edit.values()));
+    }
+
+    /** Applies an edit of a thread count. All brokers judge a cluster default, each from the count that it has. */
+    public Details resize(Invocation call, ConfigEdit edit) {
+        return apply(call, edit, edit.change().scope() == LiveConfig.Scope.CLUSTER)
+                .withWarnings(List.of());
+    }
+
+    private Details apply(Invocation call, ConfigEdit edit, boolean asksBrokers) {
         Proposal proposal = CheckedChanges.of(call.caller(), edit, call.has("--dry-run"));
+        return withHiddenDefaults(submit(call, edit, proposal, asksBrokers), proposal.scope(), proposal.values());
+    }
+
+    private Details withHiddenDefaults(Details result, LiveConfig.Scope scope, Map<String, @Nullable String> values) {
+        KRaftMetadataCache cache = metadata;
+        List<String> warnings = scope == LiveConfig.Scope.CLUSTER && cache != null
+                ? new HiddenDefaults(cache.currentImage()).warnings(values)
+                : List.of();
+        return warnings.isEmpty() ? result : result.withWarnings(warnings);
+    }
+
+    private Details submit(Invocation call, ConfigEdit edit, Proposal proposal, boolean asksBrokers) {
         if (call.has("--stepwise")) {
             StepPlan plan = StepPlan.of(proposal, current());
             if (plan.steps().size() > 1) {
                 Journal present = LateServices.require(journal, "the journal is not open");
-                return onAllBrokers(call, plan.steps().get(0).values(), proposal.values(), () -> new StepwiseChange(
-                                live(), changeProgress(call))
-                        .apply(plan, edit.preview(), present));
+                return change(
+                        call, asksBrokers, plan.steps().get(0).values(), proposal.values(), () -> new StepwiseChange(
+                                        live(), changeProgress(call))
+                                .apply(plan, edit.preview(), present));
             }
         }
         LiveConfig config = live();
@@ -142,7 +169,7 @@ public final class ChangeSubmitter {
         warnings.addAll(edit.lostPasswords());
         List<String> ofRegistry = confirmRegistry(call, proposal.values());
         warnings.addAll(ofRegistry);
-        Details result = onAllBrokers(call, proposal.values(), proposal.values(), () -> changeProgress(call)
+        Details result = change(call, asksBrokers, proposal.values(), proposal.values(), () -> changeProgress(call)
                 .until(
                         config.change(unlessOvertaken(proposal, edit)),
                         proposal.isDryRun(),
@@ -179,18 +206,18 @@ public final class ChangeSubmitter {
         return proposal;
     }
 
-    /**
-     * Makes a change, and says whom it locks out. If it concerns a listener of the cluster, all brokers prepare its first step and
-     * confirm its last.
-     */
-    private Details onAllBrokers(
+    private static boolean isOfClusterListener(Map<String, @Nullable String> values) {
+        return values.keySet().stream().anyMatch(ListenerLayoutKeys::isOfCluster);
+    }
+
+    /** Makes a change, and says whom it locks out. If it asks the brokers, all prepare its first step and confirm its last. */
+    private Details change(
             Invocation call,
+            boolean asksBrokers,
             Map<String, @Nullable String> first,
             Map<String, @Nullable String> last,
             Supplier<Details> change) {
-        Details result = last.keySet().stream().anyMatch(ListenerLayoutKeys::isOfCluster)
-                ? listeners.change(call, first, last, change)
-                : change.get();
+        Details result = asksBrokers ? listeners.change(call, first, last, change) : change.get();
         return lockOuts.addTo(result, call.caller());
     }
 
@@ -222,25 +249,26 @@ public final class ChangeSubmitter {
                 .join();
         CheckedChanges.checkUndo(caller, journal(), number, restored, isDryRun);
         Optional<StepGroup> steps = StepGroup.of(journal(), number);
-        List<String> warnings = steps.map(StepGroup::entry)
+        Optional<JournalEntry> entry = steps.map(StepGroup::entry)
                 .or(() ->
-                        journal().stream().filter(one -> one.number() == number).findFirst())
-                .map(entry -> retentionWarning().ofUndo(entry))
-                .orElse(List.of());
+                        journal().stream().filter(one -> one.number() == number).findFirst());
+        List<String> warnings = entry.map(one -> retentionWarning().ofUndo(one)).orElse(List.of());
         if (steps.isPresent()) {
-            return new StepwiseChange(config, changeProgress(call))
-                    .undo(steps.get(), caller, isDryRun)
+            Details result = new StepwiseChange(config, changeProgress(call)).undo(steps.get(), caller, isDryRun);
+            JournalEntry first = steps.get().open().get(steps.get().open().size() - 1);
+            return withHiddenDefaults(result, first.scope(), CheckedChanges.reversed(first))
                     .withWarnings(warnings);
         }
         List<String> ofRegistry = confirmRegistry(call, restored);
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
-        return onAllBrokers(call, restored, restored, () -> changeProgress(call)
+        Details result = change(call, isOfClusterListener(restored), restored, restored, () -> changeProgress(call)
                         .until(
                                 config.undo(number, caller.user(), caller.source(), isDryRun),
                                 isDryRun,
                                 made -> isDryRun ? reversed : changed(made)))
                 .withWarnings(ofRegistry)
                 .withWarnings(warnings);
+        return withHiddenDefaults(result, entry.map(JournalEntry::scope).orElse(LiveConfig.Scope.NODE), restored);
     }
 
     /** Returns the recorded changes, newest first. */

@@ -78,10 +78,19 @@ public final class CheckedChanges {
                 .filter(one -> one.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("change " + number + " is not in the journal"));
+        check.accept(new Proposal(
+                caller.user(),
+                caller.source(),
+                entry.scope(),
+                restored.isEmpty() ? reversed(entry) : restored,
+                isDryRun));
+    }
+
+    /** Returns the values that take an entry back; null deletes a key. */
+    static Map<String, @Nullable String> reversed(JournalEntry entry) {
         Map<String, @Nullable String> values = new TreeMap<>();
         entry.after().keySet().forEach(key -> values.put(key, null));
         values.putAll(entry.before());
-        check.accept(new Proposal(
-                caller.user(), caller.source(), entry.scope(), restored.isEmpty() ? values : restored, isDryRun));
+        return values;
     }
 }

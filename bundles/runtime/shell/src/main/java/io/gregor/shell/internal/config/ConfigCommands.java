@@ -55,7 +55,7 @@ public final class ConfigCommands implements CommandSet {
             httpOptions = {"--dry-run", "--cluster", "--stepwise", "--skip"})
     @JsonNames(JSON)
     public Details set(Invocation call) {
-        ConfigEdit edit = new ConfigEdit(changes.current(), scope(call));
+        ConfigEdit edit = new ConfigEdit(changes.current(), ListenerChanges.scope(call));
         call.pairs(call.from(0)).forEach(edit::set);
         return apply(call, edit);
     }
@@ -75,7 +75,7 @@ public final class ConfigCommands implements CommandSet {
             httpOptions = {"--dry-run", "--cluster", "--stepwise", "--skip"})
     @JsonNames(JSON)
     public Details unset(Invocation call) {
-        Scope scope = scope(call);
+        Scope scope = ListenerChanges.scope(call);
         CurrentSettings current = changes.current();
         ConfigEdit edit = new ConfigEdit(current, scope);
         for (String key : call.from(0)) {
@@ -138,11 +138,7 @@ public final class ConfigCommands implements CommandSet {
     }
 
     private Details apply(Invocation call, ConfigEdit edit) {
-        List<String> warnings = changes.retentionWarning().ofChange(scope(call), edit.values());
+        List<String> warnings = changes.retentionWarning().ofChange(ListenerChanges.scope(call), edit.values());
         return changes.apply(call, edit).withWarnings(warnings).losing(warnings);
-    }
-
-    private static Scope scope(Invocation call) {
-        return ListenerChanges.isForCluster(call) ? Scope.CLUSTER : Scope.NODE;
     }
 }

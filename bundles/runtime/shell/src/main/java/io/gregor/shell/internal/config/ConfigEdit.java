@@ -47,8 +47,14 @@ public final class ConfigEdit {
         return this;
     }
 
-    /** Makes this value effective. If a lower layer has it already, deletes the node's own value instead. */
+    /**
+     * Makes this value effective. If a lower layer has it already, deletes the node's own value instead. A cluster default is
+     * always stored, because the other nodes' files may differ.
+     */
     public ConfigEdit want(String key, String value) {
+        if (scope == Scope.CLUSTER) {
+            return set(key, value);
+        }
         if (value.contains("${") && value.equals(current.ofNode().get(key))) {
             return set(key, value); // the node then asks the config provider again
         }

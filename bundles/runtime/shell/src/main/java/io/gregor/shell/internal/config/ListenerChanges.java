@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.config;
 
+import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.listener.LayoutChange;
 import io.gregor.shell.internal.command.Invocation;
@@ -10,10 +11,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a change of settings needs from the other brokers if it concerns a listener. Shared: any thread. */
+/** What a change of settings needs from the other brokers if it concerns a listener or a thread pool. Shared: any thread. */
 public interface ListenerChanges {
     /** The option's help. */
     String SKIP = "[--skip NODE]...: for a listener of the cluster, does not ask this broker, such as one that is down";
+
+    /** Its help in a command of which every change with {@code --cluster} asks all brokers. */
+    String SKIP_ANY = "[--skip NODE]...: with --cluster, does not ask this broker, such as one that is down";
 
     /** Returns the warnings about what a change means for other brokers, and for the next start with this file. */
     List<String> warnings(LayoutChange change, NodeConfig file);
@@ -31,5 +35,10 @@ public interface ListenerChanges {
             throw new UsageException("--skip needs --cluster");
         }
         return call.has("--cluster");
+    }
+
+    /** Returns the scope that a command's {@code --cluster} chooses. */
+    static Scope scope(Invocation call) {
+        return isForCluster(call) ? Scope.CLUSTER : Scope.NODE;
     }
 }

@@ -47,6 +47,6 @@ final class BrokerFindings {
     private static boolean canLockOut(String key) {
         return ListenerKey.of(ListenerLayoutKeys.expanded(key))
                 .map(own -> ListenerOption.of(own.setting()).effect() == ListenerOption.Effect.SECURITY)
-                .orElse(true);
+                .orElse(ListenerLayoutKeys.isOfCluster(key));
     }
 }

@@ -29,7 +29,7 @@ import org.apache.kafka.common.network.ListenerName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The brokers as one command about listeners asks them. A change is one write of cluster defaults, so all brokers get it
+ * The brokers as one command about listeners or thread pools asks them. A change is one write of cluster defaults, so all brokers get it
  * or none. This class has them try it before that write, and reports how they fare after it. Owned by the thread that runs
  * the command.
  */
@@ -119,7 +119,7 @@ public final class ListenerBrokers {
             skipped.forEach(
                     id -> result.withWarnings(List.of("broker=" + id + " is skipped: it gets the change untested")));
             result.withWarnings(leftOver(before, values));
-            return result.withWarnings(isDryRun ? overridden(before, values) : confirm(values));
+            return result.withWarnings(isDryRun ? List.of() : confirm(values));
         } finally {
             call(lowest, new ListenerCall(ListenerCall.Step.END_TURN, command), String.class, LIST_LIMIT, "");
         }
@@ -144,7 +144,7 @@ public final class ListenerBrokers {
     private List<String> confirm(Map<String, @Nullable String> values) {
         Replies<BrokerReport> after =
                 call(ids, new ListenerCall(ListenerCall.Step.CONFIRM, "", values), BrokerReport.class, CALL_LIMIT, "");
-        List<String> warnings = new ArrayList<>(overridden(after.values(), values));
+        List<String> warnings = new ArrayList<>();
         after.failures()
                 .forEach((id, reason) -> warnings.add("broker=" + id
                         + " has not confirmed the change; it applies it all the same, so check that it is not cut off: "
@@ -153,19 +153,6 @@ public final class ListenerBrokers {
                 .filter(report.problems()::containsKey)
                 .forEach(name ->
                         warnings.add("broker=" + id + ": " + report.problems().get(name))));
-        return warnings;
-    }
-
-    private static List<String> overridden(Map<Integer, BrokerReport> brokers, Map<String, @Nullable String> values) {
-        Set<String> keys = values.keySet().stream()
-                .filter(key -> values.get(key) != null)
-                .map(ListenerLayoutKeys::expanded)
-                .collect(Collectors.toSet());
-        List<String> warnings = new ArrayList<>();
-        brokers.forEach((id, report) -> report.ownKeys().stream()
-                .filter(keys::contains)
-                .forEach(key -> warnings.add(
-                        "broker=" + id + " keeps its own value, until you run config:unset " + key + " there")));
         return warnings;
     }
 
@@ -195,7 +182,7 @@ public final class ListenerBrokers {
         if (!older.isEmpty()) {
             throw Replies.refusal(
                     "broker=" + older.stream().map(String::valueOf).collect(Collectors.joining(","))
-                            + " runs Kafka or a release of Gregor before 0.4, and would ignore a listener of the cluster:"
+                            + " runs Kafka or a release of Gregor before 0.4, and cannot take part in this change:"
                             + " update or unregister it, or leave out --cluster and change each broker");
         }
         return call(ids, call, type, CALL_LIMIT, "; if it is down or cut off, add --skip %d");

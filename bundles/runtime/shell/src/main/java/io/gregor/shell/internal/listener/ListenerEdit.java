@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.kafka.network.SocketServerConfigs;
 import org.apache.kafka.raft.KRaftConfigs;
 import org.jspecify.annotations.Nullable;
 
@@ -102,11 +101,6 @@ public final class ListenerEdit {
             want(Optional.of(next));
         }
         return with(ListenerWords.withoutWords(pairs));
-    }
-
-    /** Sets the listener's own number of processors. */
-    public ConfigEdit processors(String number) {
-        return change(Map.of(SocketServerConfigs.NUM_NETWORK_THREADS_CONFIG, number));
     }
 
     private ConfigEdit with(Map<String, String> settings) {

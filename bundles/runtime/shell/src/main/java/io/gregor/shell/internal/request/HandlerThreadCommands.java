@@ -1,6 +1,5 @@
 package io.gregor.shell.internal.request;
 
-import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Need;
 import io.gregor.shared.shell.JsonNames;
@@ -9,6 +8,7 @@ import io.gregor.shell.internal.command.CommandSet;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.config.ConfigEdit;
+import io.gregor.shell.internal.config.ListenerChanges;
 import io.gregor.shell.internal.output.Details;
 import org.apache.kafka.server.config.ServerConfigs;
 import org.osgi.service.component.annotations.Activate;
@@ -31,17 +31,19 @@ public final class HandlerThreadCommands implements CommandSet {
             help = "sets the number of handler threads of each role; requests in flight finish",
             arguments = {
                 "N: the new number of threads, from half the current number (rounded down) to double; --stepwise goes further",
+                "[--cluster]: sets the default of all nodes, if each broker accepts it; for example handlers:threads 16 --cluster",
+                ListenerChanges.SKIP_ANY,
                 ChangeSubmitter.STEPWISE + "handlers:threads 64 --stepwise",
                 "[--dry-run]: validates the change without applying it"
             },
             example = "handlers:threads 16",
             console = Need.ALTER_CONFIGS,
-            httpOptions = "--dry-run",
+            httpOptions = {"--dry-run", "--cluster", "--skip"},
             auditedWords = CommandSpec.ALL_WORDS)
-    @JsonNames(ChangeSubmitter.JSON)
+    @JsonNames(ChangeSubmitter.JSON + " warnings")
     public Details threads(Invocation call) {
-        ConfigEdit edit = new ConfigEdit(changes.current(), Scope.NODE)
+        ConfigEdit edit = new ConfigEdit(changes.current(), ListenerChanges.scope(call))
                 .want(ServerConfigs.NUM_IO_THREADS_CONFIG, String.valueOf(call.positive(0)));
-        return changes.apply(call, edit);
+        return changes.resize(call, edit);
     }
 }
