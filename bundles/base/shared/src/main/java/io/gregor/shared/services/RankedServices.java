@@ -2,6 +2,7 @@ package io.gregor.shared.services;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -9,9 +10,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
 
 /**
- * The registered services of one interface, in order of precedence. The highest ranking wins, and then the oldest
- * service. Among equally ranked services of one symbolic name the newest bundle wins, so a plugin's replacement takes
- * effect as soon as it registers. Shared: any thread; see {@code first}.
+ * The registered services of one interface, in their {@link ServiceOrder}. Shared: any thread; see {@code first}.
  *
  * @param <T> the interface
  */
@@ -29,6 +28,8 @@ public final class RankedServices<T> {
 
     /** Sorts again after the properties of a service have changed. */
     public synchronized void change(ServiceReference<T> reference) {
+        entries.replaceAll(
+                entry -> entry.reference().equals(reference) ? new Entry<>(reference, entry.service()) : entry);
         rank();
     }
 
@@ -61,43 +62,15 @@ public final class RankedServices<T> {
 
     @GuardedBy("this")
     private void rank() {
-        List<Entry<T>> rest = new ArrayList<>(entries);
-        rest.sort((one, other) -> other.reference().compareTo(one.reference()));
-        List<Entry<T>> result = new ArrayList<>();
-        while (!rest.isEmpty()) {
-            Entry<T> next = newestOf(rest.get(0), rest);
-            rest.remove(next);
-            result.add(next);
-        }
-        rankedEntries = List.copyOf(result);
-        ranked = result.stream().map(Entry::service).toList();
-    }
-
-    private static <T> Entry<T> newestOf(Entry<T> best, List<Entry<T>> entries) {
-        Entry<T> newest = best;
-        for (Entry<T> entry : entries) {
-            if (entry.replaces(newest)) {
-                newest = entry;
-            }
-        }
-        return newest;
+        rankedEntries =
+                entries.stream().sorted(Comparator.comparing(Entry::order)).toList();
+        ranked = rankedEntries.stream().map(Entry::service).toList();
     }
 
     /** A service. Immutable. */
-    private record Entry<T>(ServiceReference<T> reference, T service) {
-        boolean replaces(Entry<T> other) {
-            Bundle mine = reference.getBundle();
-            Bundle others = other.reference.getBundle();
-            return mine != null
-                    && others != null
-                    && mine.getBundleId() > others.getBundleId()
-                    && ranking() == other.ranking()
-                    && mine.getSymbolicName() != null
-                    && mine.getSymbolicName().equals(others.getSymbolicName());
-        }
-
-        private int ranking() {
-            return reference.getProperty("service.ranking") instanceof Integer ranking ? ranking : 0;
+    private record Entry<T>(ServiceReference<T> reference, T service, ServiceOrder order) {
+        Entry(ServiceReference<T> reference, T service) {
+            this(reference, service, ServiceOrder.of(reference));
         }
     }
 }

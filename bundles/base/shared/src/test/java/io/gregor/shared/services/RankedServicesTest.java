@@ -21,11 +21,21 @@ class RankedServicesTest {
     }
 
     @Test
-    void prefersTheOldestAmongEqualsOfDifferentNames() {
-        Runnable first = add(1, 0, 10, "a");
-        add(2, 0, 11, "b");
+    void prefersTheFirstNameAmongEqualsWhicheverCameFirst() {
+        Runnable zebra = add(1, 0, 10, "zebra");
+        Runnable alpha = add(2, 0, 11, "alpha");
 
-        assertThat(services.first()).isSameAs(first);
+        assertThat(services.all()).containsExactly(alpha, zebra);
+    }
+
+    @Test
+    void prefersTheDistributionAndWhatReplacesItToAnEqualPlugin() {
+        Runnable plugin = add(1, 0, 10, "alpha");
+        Runnable replacement = add(2, 0, 11, "io.gregor.security-tls");
+        Runnable own = new Thread();
+        services.add(reference(3, 0, 12, "io.gregor.transport", "reference:file:/g/bundles/40/transport.jar"), own);
+
+        assertThat(services.all()).containsExactly(replacement, own, plugin);
     }
 
     @Test
@@ -70,9 +80,15 @@ class RankedServicesTest {
         return service;
     }
 
-    @SuppressWarnings("unchecked")
     private static ServiceReference<Runnable> reference(long id, int ranking, long bundleId, String name) {
-        Bundle bundle = proxy(Bundle.class, Map.of("getBundleId", bundleId, "getSymbolicName", name));
+        return reference(id, ranking, bundleId, name, "plugin:" + name);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static ServiceReference<Runnable> reference(
+            long id, int ranking, long bundleId, String name, String location) {
+        Bundle bundle =
+                proxy(Bundle.class, Map.of("getBundleId", bundleId, "getSymbolicName", name, "getLocation", location));
         return (ServiceReference<Runnable>) Proxy.newProxyInstance(
                 RankedServicesTest.class.getClassLoader(),
                 new Class<?>[] {ServiceReference.class},
@@ -81,20 +97,12 @@ class RankedServicesTest {
                     case "getProperty" -> arguments[0].equals("service.ranking") ? (Object) ranking : (Object) id;
                     case "hashCode" -> Long.hashCode(id);
                     case "equals" -> id(arguments[0]) == id;
-                    case "compareTo" ->
-                        ranking == ranking(arguments[0])
-                                ? Long.compare(id(arguments[0]), id)
-                                : Integer.compare(ranking, ranking(arguments[0]));
                     default -> throw new AssertionError(method);
                 });
     }
 
     private static long id(Object reference) {
         return (Long) ((ServiceReference<?>) reference).getProperty("service.id");
-    }
-
-    private static int ranking(Object reference) {
-        return (Integer) ((ServiceReference<?>) reference).getProperty("service.ranking");
     }
 
     private static <T> T proxy(Class<T> type, Map<String, ?> answers) {

@@ -12,6 +12,7 @@ import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.RoleServingStates;
+import io.gregor.plugins.internal.switching.UncalledHandlers;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.services.PropertyValues;
 import java.nio.file.Path;
@@ -76,23 +77,24 @@ final class PluginListing {
 
     /** All plugins sorted by name, with the live version first. Bundles that were installed by hand are among them. */
     List<Plugin> list() {
-        return Stream.concat(rows.get(), installedByHand())
+        List<Bundle> installed = installed();
+        UncalledHandlers uncalled = UncalledHandlers.of(installed, servingStates);
+        Stream<Row> byHand = installed.stream().filter(ManualBundles::contain).map(Row::of);
+        return Stream.concat(rows.get(), byHand)
                 .sorted(Comparator.comparing(Row::name).thenComparing(Row::state))
-                .map(this::plugin)
+                .map(row -> plugin(row, uncalled))
                 .toList();
     }
 
-    private Stream<Row> installedByHand() {
+    private List<Bundle> installed() {
         try {
-            return Stream.of(context.getBundles())
-                    .filter(ManualBundles::contain)
-                    .map(Row::of);
+            return List.of(context.getBundles());
         } catch (IllegalStateException stopped) {
-            return Stream.empty();
+            return List.of();
         }
     }
 
-    private Plugin plugin(Row row) {
+    private Plugin plugin(Row row, UncalledHandlers uncalled) {
         Bundle bundle = row.bundle();
         boolean isStopped = row.state() == State.LIVE && bundle != null && bundle.getState() != Bundle.ACTIVE;
         return new Plugin(
@@ -101,15 +103,23 @@ final class PluginListing {
                 isStopped ? State.WAITING : row.state(),
                 row.file(),
                 row.sinceMs(),
-                isStopped
-                        ? STOPPED
-                        : row.reason().isEmpty() && row.state() == State.LIVE
-                                ? row.origin().remark()
-                                : row.reason(),
+                isStopped ? STOPPED : reason(row, uncalled),
                 bundle == null ? List.of() : offered(bundle, row.code()),
                 row.trial(),
                 bundle == null ? List.of() : servingStates.accounts(bundle.getBundleId()),
                 row.origin());
+    }
+
+    private static String reason(Row row, UncalledHandlers uncalled) {
+        if (row.state() != State.LIVE) {
+            return row.reason();
+        }
+        Bundle bundle = row.bundle();
+        return Stream.of(
+                        row.reason().isEmpty() ? row.origin().remark() : row.reason(),
+                        bundle == null ? "" : uncalled.reason(bundle.getBundleId()))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     /** The services that the plugin registers, then the classes that the configuration takes from it. */

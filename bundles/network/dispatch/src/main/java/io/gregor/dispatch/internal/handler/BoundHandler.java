@@ -7,6 +7,7 @@ import io.gregor.dispatch.internal.hang.RoleWatch;
 import io.gregor.dispatch.internal.request.HandlerIdentity;
 import io.gregor.internal.dispatch.InlineHandler;
 import io.gregor.internal.plugin.Hangs;
+import io.gregor.shared.services.ServiceOrder;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ public final class BoundHandler {
     private final ServiceReference<RequestHandler> reference;
     private final Source source;
     private final HandlerBundle bundle;
-    private final HandlerOrder order;
+    private final ServiceOrder order;
     private final HandlerIdentity identity;
     private final boolean brief;
     private final boolean hasErrorFields;
@@ -50,16 +51,11 @@ public final class BoundHandler {
     @GuardedBy("this")
     private boolean opened;
 
-    BoundHandler(
-            ServiceReference<RequestHandler> reference,
-            Source source,
-            HandlerBundle bundle,
-            HandlerOrder order,
-            RoleWatch role) {
+    BoundHandler(ServiceReference<RequestHandler> reference, Source source, HandlerBundle bundle, RoleWatch role) {
         this.reference = reference;
         this.source = source;
         this.bundle = bundle;
-        this.order = order;
+        this.order = ServiceOrder.of(reference);
         this.identity =
                 new HandlerIdentity(bundle.symbolicName(), bundle.id(), name(), order.serviceId(), order.ranking());
         this.brief = Boolean.TRUE.equals(reference.getProperty("api.brief"));
@@ -133,7 +129,7 @@ public final class BoundHandler {
     }
 
     /** The handler's position among the handlers of a key. */
-    HandlerOrder order() {
+    ServiceOrder order() {
         return order;
     }
 

@@ -3,7 +3,6 @@ package io.gregor.dispatch.internal.handler;
 import io.gregor.api.RequestHandler;
 import io.gregor.dispatch.internal.hang.HandlerWatch;
 import io.gregor.dispatch.internal.hang.RoleWatch;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,18 +24,13 @@ public final class HandlerBundles {
         this.source = source;
     }
 
-    /**
-     * Binds a handler service.
-     *
-     * @param others the bound handlers; the new one inherits the position of those with the same symbolic name
-     */
-    BoundHandler bind(ServiceReference<RequestHandler> reference, Collection<BoundHandler> others) {
+    /** Binds a handler service. */
+    BoundHandler bind(ServiceReference<RequestHandler> reference) {
         Bundle of = reference.getBundle();
         HandlerBundle bundle = of == null
                 ? new HandlerBundle(null)
                 : byId.computeIfAbsent(of.getBundleId(), id -> new HandlerBundle(of));
-        BoundHandler handler =
-                new BoundHandler(reference, source, bundle, HandlerOrder.of(reference, bundle, others), role);
+        BoundHandler handler = new BoundHandler(reference, source, bundle, role);
         HandlerWatch watch = handler.watch();
         if (watch != null) {
             bundle.add(handler, watch);

@@ -264,7 +264,7 @@ public final class HandlerRegistry implements ServedApis {
 
     @GuardedBy("this")
     private BoundHandler bind(ServiceReference<RequestHandler> reference) {
-        BoundHandler handler = bundles.bind(reference, bound);
+        BoundHandler handler = bundles.bind(reference);
         if (handler.keys().isEmpty()) {
             LOGGER.warn("handler without the service property api.key serves nothing: handler={}", handler.name());
         }

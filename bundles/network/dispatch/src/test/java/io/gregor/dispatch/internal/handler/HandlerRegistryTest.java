@@ -28,7 +28,7 @@ class HandlerRegistryTest {
     private final HandlerServices services = new HandlerServices();
 
     @Test
-    void highestRankingServesAndTheOlderOneOfEqualRanking() {
+    void highestRankingServesAndTheFirstComponentOfEqualRanking() {
         services.add(NOTHING, 0, 3);
         assertThat(server(3)).isEqualTo("handler-1");
         services.add(NOTHING, 0, 3);
@@ -42,7 +42,7 @@ class HandlerRegistryTest {
 
     @Test
     void aPluginThatStartsFirstDoesNotTakeAKeyFromTheDistributionAtEqualRanking() {
-        services.add(FakeBundle.plugin(7, "io.example"), NOTHING, 0, 3);
+        services.add(FakeBundle.plugin(7, "com.example"), NOTHING, 0, 3);
         services.add(new FakeBundle(8, "io.gregor.handlers-cluster"), NOTHING, 0, 3);
 
         assertThat(server(3)).isEqualTo("handler-2");

@@ -40,14 +40,11 @@ class ServingStatesTest {
     }
 
     @Test
-    void nameWithoutHandlersLosesItsPlace() {
-        FakeReference<RequestHandler> previous = services.add(oldOne, NOTHING, 0, KEY);
+    void namesDecideAtEqualRankingWhicheverCameFirst() {
         services.add(other, NOTHING, 0, KEY);
-
-        services.registry.remove(previous);
         services.add(newOne, NOTHING, 0, KEY);
 
-        assertThat(server()).isEqualTo(other.id());
+        assertThat(server()).isEqualTo(newOne.id());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.records.RecordFilter;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.services.PropertyValues;
+import io.gregor.shared.services.ServiceOrder;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,15 +20,14 @@ import org.osgi.framework.ServiceReference;
 /**
  * The properties of a service that decide which requests it receives. Immutable.
  *
- * @param bundle the symbolic name of its bundle
+ * @param order its precedence over other services
  * @param types its interfaces
  * @param keys the API keys of a handler or filter
  * @param roles the roles that it serves; empty means the broker
  * @param listeners the listeners of a filter; empty means all
- * @param ranking its {@code service.ranking}
  */
 public record OfferedService(
-        String bundle, List<String> types, Set<String> keys, Set<String> roles, Set<String> listeners, int ranking) {
+        ServiceOrder order, List<String> types, Set<String> keys, Set<String> roles, Set<String> listeners) {
     private static final String KEY = "api.key";
 
     /** The services of a bundle. */
@@ -37,7 +37,7 @@ public record OfferedService(
                 ? List.of()
                 : Arrays.stream(services)
                         .filter(one -> !isPlaceholder(one))
-                        .map(one -> of(bundle, one))
+                        .map(OfferedService::of)
                         .toList();
     }
 
@@ -53,20 +53,27 @@ public record OfferedService(
                 .anyMatch(type::startsWith);
     }
 
-    private static OfferedService of(Bundle bundle, ServiceReference<?> service) {
-        Object ranking = service.getProperty(Constants.SERVICE_RANKING);
+    private static OfferedService of(ServiceReference<?> service) {
         return new OfferedService(
-                String.valueOf(bundle.getSymbolicName()),
+                ServiceOrder.of(service),
                 List.copyOf(all(service.getProperty(Constants.OBJECTCLASS))),
                 all(service.getProperty(KEY)),
                 all(service.getProperty(Role.PROPERTY)),
-                all(service.getProperty("listener")),
-                ranking instanceof Integer number ? number : 0);
+                all(service.getProperty("listener")));
     }
 
     /** One value, or an array or collection of values. */
     private static Set<String> all(@Nullable Object value) {
         return PropertyValues.of(value).map(String::valueOf).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The symbolic name of its bundle. */
+    public String bundle() {
+        return order.bundle();
+    }
+
+    public int ranking() {
+        return order.ranking();
     }
 
     public boolean isA(Class<?> type) {

@@ -81,7 +81,7 @@ final class TrialEligibility {
     }
 
     /**
-     * During a trial a handler goes before those of its ranking, which it would not do afterwards. It may stand below
+     * During a trial a handler goes before all those of its ranking, so it must do so afterwards too. It may stand below
      * a plugin that ranks above the distribution, because that one can pass requests on.
      */
     private static void checkRanking(OfferedService handler, List<OfferedService> others)
@@ -91,7 +91,7 @@ final class TrialEligibility {
                     ? handler.sharedKeys(other).findFirst().orElse("")
                     : "";
             boolean mayPassOn = other.ranking() > Math.max(0, handler.ranking());
-            if (!key.isEmpty() && other.ranking() >= handler.ranking() && !mayPassOn) {
+            if (!key.isEmpty() && other.order().isBefore(handler.order()) && !mayPassOn) {
                 throw new RefusedChangeException(
                         "after the trial it would not serve api.key=" + key + ": service.ranking=" + handler.ranking()
                                 + " is not above that of " + other.bundle() + ", " + other.ranking(),

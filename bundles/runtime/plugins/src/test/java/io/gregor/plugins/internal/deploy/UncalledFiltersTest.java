@@ -8,6 +8,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.RoleServingStates;
+import io.gregor.shared.services.ServiceOrder;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,11 @@ class UncalledFiltersTest {
 
     private static OfferedService filter(String keys, String roles, String listeners) {
         return new OfferedService(
-                "a", List.of(RequestFilter.class.getName()), all(keys), all(roles), all(listeners), 0);
+                new ServiceOrder(0, true, "a", 1, "", 1),
+                List.of(RequestFilter.class.getName()),
+                all(keys),
+                all(roles),
+                all(listeners));
     }
 
     private static Set<String> all(String words) {

@@ -7,6 +7,7 @@ import io.gregor.api.RequestFilter;
 import io.gregor.api.RequestHandler;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.shared.services.ServiceOrder;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,8 @@ class TrialEligibilityTest {
     @Test
     void rolloutRefusesAServiceThatItsLiveVersionOutranks() {
         String type = "org.apache.kafka.server.authorizer.Authorizer";
-        List<OfferedService> live = List.of(new OfferedService("a", List.of(type), Set.of(), Set.of(), Set.of(), 5));
+        List<OfferedService> live =
+                List.of(new OfferedService(order("a", 5), List.of(type), Set.of(), Set.of(), Set.of()));
 
         assertThatThrownBy(() -> TrialEligibility.checkRollout(List.of(service("a", type)), live, List.of()))
                 .hasMessageContaining("service.ranking=0 is below that of the live version, 5");
@@ -47,16 +49,24 @@ class TrialEligibilityTest {
 
         assertThatCode(() -> TrialEligibility.check(List.of(handler("a", "60", 100)), others))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> TrialEligibility.check(List.of(handler("a", "60", 200)), others))
+    }
+
+    @Test
+    void atEqualRankingOnlyThePluginWhoseNameComesFirstCanBeTried() {
+        List<OfferedService> others = List.of(STOCK, handler("outer", "60", 200));
+
+        assertThatCode(() -> TrialEligibility.check(List.of(handler("a", "60", 200)), others))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> TrialEligibility.check(List.of(handler("z", "60", 200)), others))
                 .hasMessageEndingWith("service.ranking=200 is not above that of outer, 200");
     }
 
     @Test
     void ignoresHandlersOfAnotherRole() {
         OfferedService ofController = new OfferedService(
-                "c", List.of(RequestHandler.class.getName()), Set.of("60"), Set.of("controller"), Set.of(), 5);
+                order("c", 1), List.of(RequestHandler.class.getName()), Set.of("60"), Set.of("controller"), Set.of());
 
-        assertThatCode(() -> TrialEligibility.check(List.of(handler("a", "60", 1)), List.of(ofController)))
+        assertThatCode(() -> TrialEligibility.check(List.of(handler("z", "60", 1)), List.of(ofController)))
                 .doesNotThrowAnyException();
     }
 
@@ -78,10 +88,18 @@ class TrialEligibilityTest {
 
     private static OfferedService handler(String bundle, String key, int ranking) {
         return new OfferedService(
-                bundle, List.of(RequestHandler.class.getName()), Set.of(key), Set.of("broker"), Set.of(), ranking);
+                order(bundle, ranking),
+                List.of(RequestHandler.class.getName()),
+                Set.of(key),
+                Set.of("broker"),
+                Set.of());
     }
 
     private static OfferedService service(String bundle, String type) {
-        return new OfferedService(bundle, List.of(type), Set.of(), Set.of(), Set.of(), 0);
+        return new OfferedService(order(bundle, 0), List.of(type), Set.of(), Set.of(), Set.of());
+    }
+
+    private static ServiceOrder order(String bundle, int ranking) {
+        return new ServiceOrder(ranking, !bundle.startsWith("io.gregor."), bundle, 1, "", 1);
     }
 }
