@@ -21,6 +21,9 @@ final class RoleConfigurations implements AutoCloseable {
             + Configurations.BROKER + ")(service.pid=" + Configurations.CONTROLLER + ")(service.pid="
             + Configurations.METADATA + ")(service.pid=" + Configurations.REMOTE_STORAGE + "))";
 
+    /** The references to services that plugins register. Such a service without a role is the broker's. */
+    private static final Set<String> OF_PLUGINS = Set.of("handlers", "filters");
+
     private final ConfigurationAdmin admin;
 
     /** The entries that exist already. */
@@ -61,8 +64,10 @@ final class RoleConfigurations implements AutoCloseable {
 
     private static Map<String, Object> targets(Role role) {
         Map<String, Object> properties = properties(role);
+        String own = "(" + Role.PROPERTY + "=" + role.property() + ")";
         for (String reference : Configurations.ROLE_REFERENCES) {
-            properties.put(reference + ".target", "(" + Role.PROPERTY + "=" + role.property() + ")");
+            boolean isDefault = role == Role.BROKER && OF_PLUGINS.contains(reference);
+            properties.put(reference + ".target", isDefault ? "(|" + own + "(!(" + Role.PROPERTY + "=*)))" : own);
         }
         return properties;
     }

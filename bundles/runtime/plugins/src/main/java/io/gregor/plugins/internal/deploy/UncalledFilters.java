@@ -81,8 +81,8 @@ public final class UncalledFilters {
     }
 
     private Optional<String> reason(OfferedService filter, NodeConfig node) {
-        if (filter.keys().isEmpty() || filter.roles().isEmpty()) {
-            return Optional.of("it lacks the service property " + (filter.keys().isEmpty() ? "api.key" : "role"));
+        if (filter.keys().isEmpty()) {
+            return Optional.of("it lacks the service property api.key");
         }
         List<String> reasons = new ArrayList<>();
         for (Role role : roles(filter, node)) {

@@ -9,6 +9,7 @@ import io.gregor.shared.services.ServiceOrder;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import org.osgi.framework.ServiceReference;
  * @param order its precedence over other services
  * @param types its interfaces
  * @param keys the API keys of a handler or filter
- * @param roles the roles that it serves; empty means the broker
+ * @param roles the roles that it serves
  * @param listeners the listeners of a filter; empty means all
  */
 public record OfferedService(
@@ -58,7 +59,7 @@ public record OfferedService(
                 ServiceOrder.of(service),
                 List.copyOf(all(service.getProperty(Constants.OBJECTCLASS))),
                 all(service.getProperty(KEY)),
-                all(service.getProperty(Role.PROPERTY)),
+                all(Objects.requireNonNullElse(service.getProperty(Role.PROPERTY), Role.BROKER.property())),
                 all(service.getProperty("listener")));
     }
 
@@ -87,11 +88,7 @@ public record OfferedService(
 
     /** The keys that both serve in the same role. */
     public Stream<String> sharedKeys(OfferedService other) {
-        boolean isSameRole = served().stream().anyMatch(other.served()::contains);
+        boolean isSameRole = roles.stream().anyMatch(other.roles::contains);
         return keys.stream().filter(key -> isSameRole && other.keys.contains(key));
-    }
-
-    private Set<String> served() {
-        return roles.isEmpty() ? Set.of(Role.BROKER.property()) : roles;
     }
 }

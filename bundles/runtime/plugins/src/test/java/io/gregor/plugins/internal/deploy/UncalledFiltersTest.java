@@ -34,7 +34,6 @@ class UncalledFiltersTest {
     @ParameterizedTest
     @CsvSource({
         ",broker,, it lacks the service property api.key",
-        "0,,, it lacks the service property role",
         "0,controller,, role=controller is not among process.roles=broker",
         "0,brokers,, role=brokers is not among process.roles=broker",
         "0,broker,clients, listener=clients is not among the broker's listeners CLIENTS",
