@@ -84,19 +84,20 @@ public record FelixCommand(String name, Function command) implements Function {
         return null;
     }
 
+    /** The node would neither list other code in a deployed plugin, nor load it at the next start. */
     private @Nullable Object update(CommandSession session, List<Object> words) throws Exception {
-        if (words.size() == 2) {
-            admit(location(session, words.get(1)));
-        } else if (words.size() == 1) {
+        if (words.size() == 1 || words.size() == 2) {
             Bundle bundle = bundle(session, words.get(0));
-            String elsewhere = bundle.getHeaders().get(Constants.BUNDLE_UPDATELOCATION);
-            if (elsewhere == null && isDeployed(bundle)) {
+            String source = words.size() == 2
+                    ? location(session, words.get(1))
+                    : bundle.getHeaders().get(Constants.BUNDLE_UPDATELOCATION);
+            if (isDeployed(bundle) && (source == null || !BundleContent.isAt(source, bundle))) {
                 throw new IllegalArgumentException("plugin=" + bundle.getSymbolicName() + " is updated through deploy/:"
                         + " copy its new version there, or restart this one with felix:refresh "
                         + bundle.getBundleId());
             }
-            if (elsewhere != null || ManualBundles.contain(bundle)) {
-                admit(elsewhere == null ? bundle.getLocation() : elsewhere);
+            if (source != null || ManualBundles.contain(bundle)) {
+                admit(source == null ? bundle.getLocation() : source);
             }
         }
         return command.execute(session, words);
