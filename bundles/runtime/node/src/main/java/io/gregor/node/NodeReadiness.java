@@ -7,14 +7,18 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.GuardrailWait;
+import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.resident.node.ReadinessState;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.node.internal.start.NeededService;
 import io.gregor.node.internal.start.OwnReplicas;
 import io.gregor.shared.listener.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
@@ -49,6 +53,7 @@ public final class NodeReadiness implements Readiness {
     private final Slot<ReadinessState> slot;
     private final NodeConfig config;
     private final BooleanSupplier isStopping;
+    private final Supplier<List<String>> installed;
     private volatile boolean hasCaughtUp;
     private volatile boolean isDraining;
 
@@ -70,13 +75,18 @@ public final class NodeReadiness implements Readiness {
     /** Called by Declarative Services. */
     @Activate
     public NodeReadiness(BundleContext context, @Reference Handover handover, @Reference NodeConfig config) {
-        this(handover, config, isStopping(context.getBundle(Constants.SYSTEM_BUNDLE_ID)));
+        this(
+                handover,
+                config,
+                isStopping(context.getBundle(Constants.SYSTEM_BUNDLE_ID)),
+                installed(handover.lasting()));
     }
 
-    NodeReadiness(Handover handover, NodeConfig config, BooleanSupplier isStopping) {
+    NodeReadiness(Handover handover, NodeConfig config, BooleanSupplier isStopping, Supplier<List<String>> installed) {
         this.slot = handover.slot(ReadinessState.class);
         this.config = config;
         this.isStopping = isStopping;
+        this.installed = installed;
         slot.left().ifPresent(left -> {
             hasCaughtUp = left.hasCaughtUp();
             isDraining = left.isDraining();
@@ -86,6 +96,10 @@ public final class NodeReadiness implements Readiness {
 
     private static BooleanSupplier isStopping(Bundle framework) {
         return () -> framework.getState() == Bundle.STOPPING;
+    }
+
+    private static Supplier<List<String>> installed(BundleContext context) {
+        return () -> Stream.of(context.getBundles()).map(ManualBundles::name).toList();
     }
 
     @Deactivate
@@ -103,7 +117,7 @@ public final class NodeReadiness implements Readiness {
         }
         MetadataImage image = image();
         if (image.isEmpty()) {
-            return new State(Phase.STARTING, "waiting for the metadata of the controller quorum");
+            return starting("waiting for the metadata of the controller quorum");
         }
         if (isInterBrokerWaiting()) {
             return new State(Phase.STARTING, "the inter-broker listener cannot open");
@@ -111,7 +125,7 @@ public final class NodeReadiness implements Readiness {
         for (Role role : config.roles()) {
             if (open.stream().noneMatch(service -> role.property()
                     .equals(service.getKey().get(Role.PROPERTY)))) {
-                return new State(Phase.STARTING, "the " + role.property() + " takes no requests yet");
+                return starting("the " + role.property() + " takes no requests yet");
             }
         }
         return config.roles().contains(Role.BROKER) ? ofBroker(image) : new State(Phase.READY, "");
@@ -121,6 +135,13 @@ public final class NodeReadiness implements Readiness {
     public void withdraw(String who) {
         isDraining = true;
         LOGGER.info("the node drains: user={}", who);
+    }
+
+    /** A wait that can never end has the missing service as its reason. */
+    private State starting(String reason) {
+        return new State(
+                Phase.STARTING,
+                NeededService.missing(config.roles(), installed.get()).orElse(reason));
     }
 
     private boolean isInterBrokerWaiting() {

@@ -10,8 +10,10 @@ import io.gregor.shared.listener.Waiting;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.Handovers;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
@@ -33,9 +35,25 @@ class NodeReadinessTest {
     private static final Uuid DISK = new Uuid(8, 8);
 
     private final KRaftMetadataCache metadata = new KRaftMetadataCache(1, () -> KRaftVersion.KRAFT_VERSION_1);
+    private final List<String> installed = Stream.of(
+                    "transport",
+                    "dispatch",
+                    "metadata",
+                    "handlers-cluster",
+                    "controller",
+                    "storage",
+                    "replication",
+                    "groups",
+                    "transactions",
+                    "broker")
+            .map(name -> "io.gregor." + name)
+            .collect(Collectors.toCollection(ArrayList::new));
     private boolean isStopping;
     private final NodeReadiness readiness = new NodeReadiness(
-            Handovers.ofStoppingNode(), FakeNodeConfig.of(Map.of("log.dirs", "/online,/failed")), () -> isStopping);
+            Handovers.ofStoppingNode(),
+            FakeNodeConfig.of(Map.of("log.dirs", "/online,/failed")),
+            () -> isStopping,
+            () -> installed);
 
     @BeforeEach
     void bind() {
@@ -54,6 +72,16 @@ class NodeReadinessTest {
         open(Role.CONTROLLER);
 
         assertThat(readiness.state().text()).isEqualTo("starting: the broker takes no requests yet");
+    }
+
+    @Test
+    void aServiceThatNoInstalledBundleOffersIsNamed() {
+        registered();
+        open(Role.CONTROLLER);
+        installed.remove("io.gregor.groups");
+
+        assertThat(readiness.state().text())
+                .contains("starting: waiting for service=GroupCoordinator", "bundle=io.gregor.groups");
     }
 
     @Test
