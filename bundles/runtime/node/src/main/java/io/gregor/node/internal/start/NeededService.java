@@ -18,7 +18,7 @@ public record NeededService(String service, String bundle, Set<Role> roles) {
             of("BoundListeners", "transport", Role.values()),
             of("FrameIntake", "dispatch", Role.values()),
             of("MetadataFeed", "metadata", Role.values()),
-            of("ApiVersionsResponses", "handlers-cluster", Role.values()),
+            of("RequestHandler of ApiVersions", "handlers-cluster", Role.CONTROLLER),
             of("RoleReady", "controller", Role.CONTROLLER),
             of("Logs", "storage", Role.BROKER),
             of("Replicas", "replication", Role.BROKER),
