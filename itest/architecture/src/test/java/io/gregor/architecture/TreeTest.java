@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each module and each test has a place in the tree at which the build and its checks find it. */
 class TreeTest {
-    private static final String GROUPS = "network|handlers|data|operations|shipped-plugins|examples";
+    private static final String GROUPS = "network|handlers|data|runtime|operations|shipped-plugins|examples";
 
     private static final String ITEST = "itest/src/test/java/io/gregor/itest/";
 
