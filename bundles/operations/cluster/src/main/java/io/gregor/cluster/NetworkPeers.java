@@ -74,7 +74,10 @@ public final class NetworkPeers implements Peers {
         this.metadata = metadata;
         this.controllers = controllers;
         ClusterSecret secret = new ClusterSecret(
-                fixed.nodeId(), fixed.values().getPassword(GregorConfigs.CLUSTER_SECRET_CONFIG), Time.SYSTEM);
+                fixed.nodeId(),
+                fixed.values().getPassword(GregorConfigs.CLUSTER_SECRET_CONFIG),
+                fixed.values().getPassword(GregorConfigs.PREVIOUS_CLUSTER_SECRET_CONFIG),
+                Time.SYSTEM);
         this.sender =
                 new CallSender(new CallReceiver(identity, secret, new OperationServices(context), threads), this::open);
     }
@@ -110,6 +113,11 @@ public final class NetworkPeers implements Peers {
         };
         // The link's own limit does not cover the look-up of a name.
         return CompletableFuture.runAsync(ping, threads).orTimeout(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Whether this node has the means to connect to brokers. A broker gets them while it starts. */
+    boolean reachesBrokers() {
+        return brokers != null;
     }
 
     CallReceiver receiver() {

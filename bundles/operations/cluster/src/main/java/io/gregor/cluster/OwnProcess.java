@@ -125,10 +125,12 @@ public final class OwnProcess implements NodeProcess, PeerOperation {
                 doubts.add("it may not join the cluster again, because a reload refuses its file: "
                         + error.messageWithFallback());
             }
-            if (reload.needRestart().contains(GregorConfigs.CLUSTER_SECRET_CONFIG)) {
-                doubts.add(
-                        "its file has a new " + GregorConfigs.CLUSTER_SECRET_CONFIG
-                                + ", so a rolling restart would lose touch with it; restart each node with gregor drain --when-safe");
+            if (reload.needRestart().contains(GregorConfigs.CLUSTER_SECRET_CONFIG)
+                    && !reload.needRestart().contains(GregorConfigs.PREVIOUS_CLUSTER_SECRET_CONFIG)) {
+                doubts.add("its file has a new " + GregorConfigs.CLUSTER_SECRET_CONFIG
+                        + ", so a rolling restart would lose touch with it; put the former one into "
+                        + GregorConfigs.PREVIOUS_CLUSTER_SECRET_CONFIG
+                        + ", or restart each node with gregor drain --when-safe");
             }
         });
         return doubts;

@@ -1,8 +1,7 @@
 package io.gregor.cluster;
 
 import io.gregor.api.RequestFilter;
-import io.gregor.cluster.internal.rollout.CatchUp;
-import io.gregor.cluster.internal.rollout.KeptRevisions;
+import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.cluster.internal.rollout.NodeRollouts;
 import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.cluster.internal.rollout.SettingRollouts;
@@ -13,7 +12,6 @@ import io.gregor.cluster.internal.update.RestartFile;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.cluster.PeerOperation;
-import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
@@ -23,6 +21,7 @@ import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.cluster.ClusterUpdateState;
 import io.gregor.internal.rollout.ClusterUpdates;
+import io.gregor.internal.rollout.LocalPlugins;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.Rollouts;
 import io.gregor.internal.status.StatusSource;
@@ -30,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
@@ -55,12 +56,10 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  * Connects rollouts and updates of the cluster to the services of the node, and owns their threads, which exist only
  * during one. A thread that leads an update outlives this component. Shared: any thread.
  */
-@Component(
-        immediate = true,
-        service = {})
+@Component(immediate = true, service = RolloutServices.class)
 public final class RolloutServices implements RolloutHost, NodeServices {
-    /** One steers, one watches the lease, and one lets other nodes catch up. */
-    private static final int THREADS = 3;
+    /** One each steers, stores the record, follows it, compares for the status, and watches the time limits. */
+    private static final int THREADS = 5;
 
     private static final long IDLE_S = 5;
     private static final long STOP_LIMIT_MS = 2_000;
@@ -68,8 +67,8 @@ public final class RolloutServices implements RolloutHost, NodeServices {
     private final BundleContext context;
     private final RolloutKind settings;
     private final NodeRollouts rollouts;
-    private final MetadataRegistrations nodes;
-    private final CatchUp catchUp;
+    private final FollowedMetadata nodes;
+    private final RecordKeeper keeper;
     private final NodeUpdates updates;
     private final Handover handover;
     private final Slot<ClusterUpdateState> slot;
@@ -81,6 +80,9 @@ public final class RolloutServices implements RolloutHost, NodeServices {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<RolloutKind> kinds = List.of();
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LocalPlugins localPlugins;
+
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, DispatchView>> dispatchers = List.of();
 
@@ -88,7 +90,7 @@ public final class RolloutServices implements RolloutHost, NodeServices {
     public RolloutServices(
             BundleContext context,
             @Reference Handover handover,
-            @Reference Peers peers,
+            @Reference NetworkPeers peers,
             @Reference LiveConfig live,
             @Reference Journal journal,
             @Reference NodeIdentity identity,
@@ -100,12 +102,12 @@ public final class RolloutServices implements RolloutHost, NodeServices {
         this.context = context;
         updateState = slot.left().orElseGet(ClusterUpdateState::new);
         settings = new SettingRollouts(live);
-        nodes = new MetadataRegistrations(metadata, feed);
-        Path file = Path.of(String.valueOf(context.getProperty("gregor.home")), "rollouts.json");
-        catchUp = new CatchUp(this, peers, nodes, new KeptRevisions(file, identity.clusterId()));
-        rollouts = new NodeRollouts(this, peers, journal, live.journal(), catchUp);
+        nodes = new FollowedMetadata(metadata, feed, live);
+        Path home = Path.of(String.valueOf(context.getProperty("gregor.home")));
+        keeper = new RecordKeeper(home, identity.clusterId(), peers.receiver().secret(), nodes);
+        rollouts = new NodeRollouts(this, peers, journal, live.journal(), keeper);
         updates = new NodeUpdates(
-                this, this, rollouts, updateState, process, new RestartFile(file.resolveSibling("restarts.json")));
+                this, this, rollouts, updateState, process, new RestartFile(home.resolve("restarts.json")));
         threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
         threads.allowCoreThreadTimeOut(true);
         threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -116,21 +118,21 @@ public final class RolloutServices implements RolloutHost, NodeServices {
         register(
                 PeerOperation.class,
                 rollouts,
-                Map.of(PeerOperation.NAME, List.of(NodeRollouts.OPERATION, CatchUp.OPERATION)));
+                Map.of(PeerOperation.NAME, List.of(NodeRollouts.OPERATION, NodeRollouts.SEALED_OPERATION)));
         register(Rollouts.class, rollouts, Map.of());
         updates.resume();
         register(PeerOperation.class, updates, Map.of(PeerOperation.NAME, NodeUpdates.OPERATION));
         register(ClusterUpdates.class, updates, Map.of());
         register(StatusSource.class, rollouts, Map.of());
         register(StatusSource.class, updates, Map.of());
-        catchUp.compare();
+
         slot.taken();
     }
 
     @Deactivate
     void deactivate() {
         updates.stop();
-        catchUp.close();
+
         nodes.stop(STOP_LIMIT_MS);
         rollouts.close(STOP_LIMIT_MS);
         registrations.forEach(this::unregister);
@@ -157,6 +159,24 @@ public final class RolloutServices implements RolloutHost, NodeServices {
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("this node cannot roll out kind=" + name));
+    }
+
+    @Override
+    public LocalPlugins plugins() {
+        return Optional.ofNullable(localPlugins)
+                .orElseThrow(() -> new IllegalArgumentException("the bundle io.gregor.plugins does not run"));
+    }
+
+    boolean hasStartedPlugins() {
+        return Optional.ofNullable(localPlugins).filter(LocalPlugins::isStarted).isPresent();
+    }
+
+    RecordKeeper keeper() {
+        return keeper;
+    }
+
+    NodeRollouts rollouts() {
+        return rollouts;
     }
 
     @Override

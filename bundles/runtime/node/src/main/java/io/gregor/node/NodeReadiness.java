@@ -6,9 +6,9 @@ import io.gregor.internal.handover.Slot;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.plugin.GuardrailWait;
 import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.resident.node.ReadinessState;
+import io.gregor.internal.rollout.ClusterPlugins;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.node.internal.start.NeededService;
@@ -64,7 +64,7 @@ public final class NodeReadiness implements Readiness {
     volatile @Nullable KRaftMetadataCache metadata;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile @Nullable GuardrailWait guardrails;
+    volatile @Nullable ClusterPlugins plugins;
 
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable TransportView transport;
@@ -157,9 +157,9 @@ public final class NodeReadiness implements Readiness {
         if (broker == null || broker.fenced()) {
             return new State(Phase.FENCED, "the controller does not count this broker as alive");
         }
-        GuardrailWait wait = guardrails;
-        if (wait != null && wait.holdsClients()) {
-            return new State(Phase.STARTING, "waiting for the guard rails of the cluster");
+        ClusterPlugins wait = plugins;
+        if (wait != null && !wait.released().isDone()) {
+            return new State(Phase.STARTING, "waiting for the plugins of the cluster");
         }
         if (!hasCaughtUp) {
             long behind = new OwnReplicas(image, config.nodeId())

@@ -15,6 +15,7 @@ import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
+import io.gregor.internal.rollout.LocalPlugins;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.DeployFiles;
 import io.gregor.plugins.internal.Deployer;
@@ -107,6 +108,7 @@ public final class PluginDeployer implements Deployer.Host {
         context.addServiceListener(onService);
         services.add(Plugins.class, deployer);
         services.add(RolloutKind.class, deployer.rollouts());
+        services.add(LocalPlugins.class, deployer.rollouts().local());
         services.add(EventHook.class, new ManualStopHook(handover));
         offerUpdates();
         deployed.installBarrier(deployer::whenInstalled);
@@ -233,7 +235,9 @@ public final class PluginDeployer implements Deployer.Host {
         NodeConfig known = config;
         return known != null
                 && deployer.servingStates().hasAll(known.roles())
-                && (!hasJars
+                // With a secret, the cluster bundle must have the chance to hold the clients until the recorded plugins
+                // have come.
+                && ((!hasJars && known.values().getPassword(GregorConfigs.CLUSTER_SECRET_CONFIG) == null)
                         || handover.lasting()
                                         .getBundle(Constants.SYSTEM_BUNDLE_ID)
                                         .getState()

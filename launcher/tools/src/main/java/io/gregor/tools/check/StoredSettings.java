@@ -7,6 +7,7 @@ import io.gregor.node.internal.config.HiddenEdits;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.shared.keys.InterBrokerKeys;
 import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shared.keys.RecordKeys;
 import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shared.listener.ListenerLayout;
 import java.util.Map;
@@ -50,7 +51,8 @@ final class StoredSettings {
     }
 
     private static Map<String, String> stored(MetadataImage image, String name) {
-        return image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.BROKER, name));
+        return RecordKeys.leftOut(
+                image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.BROKER, name)));
     }
 
     /** Reports the stored listeners that a start would leave out or bring back, and the edits that it would ignore. */

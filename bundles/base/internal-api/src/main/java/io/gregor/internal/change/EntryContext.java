@@ -1,5 +1,6 @@
 package io.gregor.internal.change;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -20,7 +21,13 @@ public record EntryContext(long undoes, long undoneBy, long offset, Map<String, 
     /** The name of the right that a plugin's command needs over HTTP. Its undo needs the same. */
     public static final String NEED = "need";
 
-    /** The plugin that a rollout has left changed. */
+    /** In the notes of a rollout of several files, this stands between the values for each file. */
+    public static final String BETWEEN_FILES = "/";
+
+    /** For a change of a plugin on one node, the id of the rollout that has caused it. */
+    public static final String ROLLOUT = "rollout";
+
+    /** The plugin or the {@code .cfg} file that a rollout has left changed. */
     public static final String PLUGIN = "plugin";
 
     /** The digest of what served on this node before the rollout; empty for nothing. */
@@ -44,6 +51,11 @@ public record EntryContext(long undoes, long undoneBy, long offset, Map<String, 
     /** Returns a note, or an empty text. */
     public String note(String name) {
         return notes.getOrDefault(name, "");
+    }
+
+    /** Returns a rollout's note for each of its files. */
+    public List<String> noteByFile(String name) {
+        return List.of(note(name).split(BETWEEN_FILES, -1));
     }
 
     public EntryContext withUndo(long taken, long by) {

@@ -62,6 +62,16 @@ public interface LiveConfig {
     CompletableFuture<Outcome> change(Proposal proposal);
 
     /**
+     * Stores cluster defaults that are no settings, such as the record of plugins. No node prepares or journals them.
+     *
+     * @param values the new value of each key, null to delete it
+     * @return the controller's response; never fails
+     */
+    default CompletableFuture<ApiError> storeRecord(Map<String, @Nullable String> values) {
+        throw new UnsupportedOperationException("this configuration has no controller");
+    }
+
+    /**
      * Applies values on this node as if they were cluster defaults, without storing them. They replace those of the
      * previous call, so an empty map ends the trial. Check them with a dry run first.
      *

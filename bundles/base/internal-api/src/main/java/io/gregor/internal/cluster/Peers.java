@@ -13,6 +13,12 @@ public interface Peers {
     /** The API key of all calls: far above Kafka's keys, and below those that plugins may define. */
     short API_KEY = 9_999;
 
+    /**
+     * The ending of an operation's name that makes {@link #callWithSecret} encrypt the payload and the result. The result
+     * then also proves that the other node knows the secret.
+     */
+    String SEALED = ".sealed";
+
     /** The registered nodes and this one, in the order of their ids. */
     List<ClusterNode> nodes();
 
@@ -27,7 +33,7 @@ public interface Peers {
 
     /**
      * Like {@link #call}, and proves that this node knows {@code gregor.cluster.secret}. The proof covers the request
-     * and not the result, so code is always sent and never fetched. A call to this node needs no secret.
+     * and not the result, unless the operation is {@link #SEALED}. A call to this node needs no secret.
      */
     CompletableFuture<byte[]> callWithSecret(int nodeId, String operation, byte[] payload, Duration timeout);
 }

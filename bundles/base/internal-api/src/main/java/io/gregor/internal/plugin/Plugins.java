@@ -2,6 +2,7 @@ package io.gregor.internal.plugin;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,14 +30,18 @@ public interface Plugins {
     /**
      * Asks the {@link io.gregor.api.shell.RemovalGuard} services of the serving plugin with this symbolic name or file
      * name. The outcome is done if none objects. The future never completes exceptionally.
+     *
+     * @param together the plugins that change in the same step, and whose imports are therefore no objection
      */
-    CompletableFuture<Outcome> mayRemove(String name);
+    CompletableFuture<Outcome> mayRemove(String name, Collection<String> together);
 
     /**
      * Removes a deployed plugin or one on trial. A jar in {@code deploy/} is renamed, so that it is not deployed again.
      * The future completes when the previous behaviour is restored, and never exceptionally.
+     *
+     * @param isForced whether it is removed even if the previous version does not start
      */
-    CompletableFuture<Outcome> remove(String name, String who);
+    CompletableFuture<Outcome> remove(String name, String who, boolean isForced);
 
     /**
      * Yields the {@code PluginFiles.identity} of each serving plugin by its symbolic name. That of a shipped plugin is empty, because

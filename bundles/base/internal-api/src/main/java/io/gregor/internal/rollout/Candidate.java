@@ -27,6 +27,9 @@ public interface Candidate {
     /** How often it was used; empty if every request of a client is a use. */
     OptionalLong uses();
 
+    /** Stores what the node needs to complete the change after a crash. That alone has no effect. */
+    default void secure() {}
+
     /** Makes it permanent. */
     void keep();
 

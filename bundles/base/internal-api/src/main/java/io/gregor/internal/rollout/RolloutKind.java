@@ -8,10 +8,14 @@ import java.util.Map;
  */
 public interface RolloutKind {
     /**
-     * Its argument has the same name: the absolute path of a jar or folder, or the name of a live plugin. To take a rollout
+     * Its argument has the same name: the absolute path of a jar, a folder, a source file or a {@code .cfg} file, or the name of a
+     * live plugin. Several are joined by {@link #SEPARATOR}. To take a rollout
      * back, the arguments are this node's {@link Candidate#notes} of it, with its id as {@code undoneRollout}.
      */
     String PLUGIN = "plugin";
+
+    /** No path contains it. */
+    String SEPARATOR = "\0";
 
     /** The argument in place of {@link #PLUGIN} that names a plugin to remove. */
     String REMOVAL = "removal";
@@ -27,14 +31,6 @@ public interface RolloutKind {
 
     /** Makes the change from the arguments of a command, on the steering node. */
     Change read(Map<String, String> arguments);
-
-    /** The change that would give another node what this one has of a {@link Change#SUBJECT}. */
-    default Change current(String subject) {
-        throw new IllegalArgumentException("kind=" + name() + " has no subject=" + subject);
-    }
-
-    /** Notes that this node has kept a change whose rollout it had missed, and perhaps others before that. */
-    default void caughtUp(Change change) {}
 
     /** Checks the change on this node, and changes nothing. */
     Candidate prepare(Change change, RolloutTerms terms);

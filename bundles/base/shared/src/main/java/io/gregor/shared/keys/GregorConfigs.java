@@ -25,7 +25,7 @@ public final class GregorConfigs {
     /** Whether the handlers and filters of plugins have time limits. A debugger needs them lifted. */
     public static final String PLUGIN_TIME_LIMITS_ENABLE_CONFIG = "gregor.plugin.time.limits.enable";
 
-    /** How long a starting broker keeps clients waiting for the plugin that enforces the cluster's guard rails. */
+    /** How long a starting broker keeps clients waiting for the plugins that the cluster has rolled out. */
     public static final String GUARDRAILS_WAIT_MS_CONFIG = "gregor.guardrails.wait.ms";
 
     /** The average handler time of a connection's requests below which its processor serves them; 0 for never. */
@@ -94,6 +94,9 @@ public final class GregorConfigs {
     /** What a node must prove to know before another node installs code for it. It is never dynamic. */
     public static final String CLUSTER_SECRET_CONFIG = "gregor.cluster.secret";
 
+    /** The cluster secret that the node still accepts while the nodes get a new one. It is never dynamic. */
+    public static final String PREVIOUS_CLUSTER_SECRET_CONFIG = "gregor.cluster.previous.secret";
+
     /** The addresses for probes, metrics and the console, such as {@code http://127.0.0.1:9404}. */
     public static final String HTTP_LISTENERS_CONFIG = "gregor.http.listeners";
 
@@ -111,6 +114,15 @@ public final class GregorConfigs {
 
     private static final int SHORTEST_SECRET = 16;
 
+    private static final ConfigDef.Validator LONG_SECRET = ConfigDef.LambdaValidator.with(
+            (key, value) -> {
+                if (value instanceof Password secret && secret.value().length() < SHORTEST_SECRET) {
+                    throw new ConfigException(key, value, "is too short");
+                }
+            },
+            () -> "random text of at least " + SHORTEST_SECRET
+                    + " characters, such as the output of openssl rand -hex 32");
+
     private static final ConfigDef DEFINITION = HeapShare.addTo(new ConfigDef())
             .define(
                     HTTP_LISTENERS_CONFIG,
@@ -125,17 +137,16 @@ public final class GregorConfigs {
                     CLUSTER_SECRET_CONFIG,
                     ConfigDef.Type.PASSWORD,
                     null,
-                    ConfigDef.LambdaValidator.with(
-                            (key, value) -> {
-                                if (value instanceof Password secret
-                                        && secret.value().length() < SHORTEST_SECRET) {
-                                    throw new ConfigException(key, value, "is too short");
-                                }
-                            },
-                            () -> "random text of at least " + SHORTEST_SECRET
-                                    + " characters, such as the output of openssl rand -hex 32"),
+                    LONG_SECRET,
                     ConfigDef.Importance.MEDIUM,
                     "The same on all nodes. Without it, a node installs no code that another node sends.")
+            .define(
+                    PREVIOUS_CLUSTER_SECRET_CONFIG,
+                    ConfigDef.Type.PASSWORD,
+                    null,
+                    LONG_SECRET,
+                    ConfigDef.Importance.LOW,
+                    "The former cluster secret, which the node accepts too while you change it node by node.")
             .define(
                     EARLY_FENCING_ENABLE_CONFIG,
                     ConfigDef.Type.BOOLEAN,
@@ -194,7 +205,7 @@ public final class GregorConfigs {
                     30_000,
                     ConfigDef.Range.atLeast(0),
                     ConfigDef.Importance.LOW,
-                    "How long a starting broker keeps clients waiting for the cluster's guard rails.")
+                    "How long a starting broker keeps clients waiting for the plugins that the cluster has rolled out.")
             .define(
                     INLINE_REQUEST_MAX_US_CONFIG,
                     ConfigDef.Type.INT,

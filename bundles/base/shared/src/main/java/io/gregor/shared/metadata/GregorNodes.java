@@ -3,6 +3,7 @@ package io.gregor.shared.metadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.image.ClusterImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.ControllerRegistration;
@@ -27,7 +28,10 @@ public final class GregorNodes {
     /** From this level on, a node tells the topic settings that tools have set from those of Gregor's commands. */
     private static final int TOOL_MARKS = 4;
 
-    private static final VersionRange RANGE = VersionRange.of(0, CLUSTER_LISTENERS);
+    /** From this level on, a node follows the cluster's record of plugins. */
+    private static final int PLUGIN_RECORD = 5;
+
+    private static final VersionRange RANGE = VersionRange.of(0, PLUGIN_RECORD);
 
     private GregorNodes() {}
 
@@ -91,6 +95,15 @@ public final class GregorNodes {
         return brokersBelow(cluster, TOOL_MARKS).isEmpty()
                 && cluster.controllers().values().stream()
                         .allMatch(controller -> hasLevel(controller.supportedFeatures(), TOOL_MARKS));
+    }
+
+    /** The ids of the registered nodes, running or not, that run Gregor but know no record of plugins. */
+    public static List<Integer> withoutPluginRecord(ClusterImage cluster) {
+        Map<Integer, Map<String, VersionRange>> features = new TreeMap<>();
+        cluster.controllers().forEach((id, controller) -> features.put(id, controller.supportedFeatures()));
+        cluster.brokers().forEach((id, broker) -> features.put(id, broker.supportedFeatures()));
+        features.values().removeIf(own -> !own.containsKey(FEATURE) || hasLevel(own, PLUGIN_RECORD));
+        return List.copyOf(features.keySet());
     }
 
     private static List<Integer> brokersBelow(ClusterImage cluster, int level) {

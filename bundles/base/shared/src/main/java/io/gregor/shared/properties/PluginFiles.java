@@ -51,6 +51,13 @@ public final class PluginFiles {
         return HexFormat.of().formatHex(digest.digest());
     }
 
+    /** The {@link #digest(Path)} of a file with this content. */
+    public static String digest(byte[] content) {
+        MessageDigest digest = sha256();
+        digest.update(("\0" + content.length + "\0").getBytes(UTF_8));
+        return HexFormat.of().formatHex(digest.digest(content));
+    }
+
     /**
      * The digest by which people know a plugin. For a jar or a source file, it is what {@code sha256sum} prints. A bundle
      * that was built from a source file has that of its source, because each release builds another jar.

@@ -4,6 +4,7 @@ import io.gregor.api.FilteredRequest;
 import io.gregor.api.FiltersApis;
 import io.gregor.api.RequestFilter;
 import io.gregor.api.cluster.Clients;
+import io.gregor.internal.cluster.Peers;
 import io.gregor.rules.OwnClients;
 import java.time.Duration;
 import java.util.Map;
@@ -39,8 +40,8 @@ public record ClientHold(CompletableFuture<Boolean> released, Clients clients) i
 
     private boolean isOfANode(FilteredRequest request) {
         short key = request.apiKey();
-        return !ApiKeys.hasId(key)
-                || ApiKeys.forId(key).clusterAction
+        return key == Peers.API_KEY
+                || (ApiKeys.hasId(key) && ApiKeys.forId(key).clusterAction)
                 || (key == ApiKeys.FETCH.id && request.body(FetchRequest.class).isFromFollower())
                 || OwnClients.include(request.context(), clients);
     }

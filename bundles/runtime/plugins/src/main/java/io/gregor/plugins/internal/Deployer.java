@@ -11,7 +11,6 @@ import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.resident.plugins.PluginsState.FileChange;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.resident.plugins.PluginsState.Snapshot;
-import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.plugins.internal.cfg.CfgSecrets;
 import io.gregor.plugins.internal.deploy.ClassSwitch;
 import io.gregor.plugins.internal.deploy.DeployReport;
@@ -30,6 +29,7 @@ import io.gregor.plugins.internal.update.Updater;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +63,7 @@ public final class Deployer implements Plugins {
     private final DeployerThread thread;
     private final PluginListing shown;
     private final Host host;
-    private final RolloutKind rollouts;
+    private final PluginRollouts rollouts;
     private final PluginDigests digests;
     private volatile boolean isRetired;
 
@@ -220,7 +220,7 @@ public final class Deployer implements Plugins {
     }
 
     /** Lets rollouts try and keep plugins. */
-    public RolloutKind rollouts() {
+    public PluginRollouts rollouts() {
         return rollouts;
     }
 
@@ -282,17 +282,18 @@ public final class Deployer implements Plugins {
     }
 
     @Override
-    public CompletableFuture<Outcome> remove(String name, String who) {
+    public CompletableFuture<Outcome> remove(String name, String who, boolean isForced) {
         return command(outcome -> {
             if (!trials.remove(name, who, outcome)) {
-                deployment.remove(name, who, outcome);
+                deployment.remove(name, who, isForced, outcome);
             }
         });
     }
 
     @Override
-    public CompletableFuture<Outcome> mayRemove(String name) {
-        return command(outcome -> outcome.complete(new RemovalCheck(parts.calls()).ask(deployment.shown(), name)));
+    public CompletableFuture<Outcome> mayRemove(String name, Collection<String> together) {
+        return command(
+                outcome -> outcome.complete(new RemovalCheck(parts.calls()).ask(deployment.shown(), name, together)));
     }
 
     private CompletableFuture<Outcome> command(Consumer<CompletableFuture<Outcome>> task) {

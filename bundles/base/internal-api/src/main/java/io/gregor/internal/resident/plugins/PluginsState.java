@@ -148,10 +148,9 @@ public record PluginsState(
      *
      * @param isStarted whether plugins may be started
      * @param versions those of one name in their order of precedence
-     * @param lastDropNs the greatest {@link PluginVersion#dropOrder} so far
      */
-    public record Snapshot(boolean isStarted, List<PluginVersion> versions, Unaccepted unaccepted, long lastDropNs) {
-        static final Snapshot NONE = new Snapshot(false, List.of(), new Unaccepted(Map.of(), Map.of(), Set.of()), 0);
+    public record Snapshot(boolean isStarted, List<PluginVersion> versions, Unaccepted unaccepted) {
+        static final Snapshot NONE = new Snapshot(false, List.of(), new Unaccepted(Map.of(), Map.of(), Set.of()));
     }
 
     /**

@@ -42,6 +42,10 @@ record Call(
         return new Call(clusterId, targetId, callerId, operation, newNonce, newProof, payload);
     }
 
+    Call withPayload(byte[] next) {
+        return new Call(clusterId, targetId, callerId, operation, nonce, proof, ByteBuffer.wrap(next));
+    }
+
     /** Returns the bytes before the payload. */
     ByteBuffer head() {
         int textBytes = Stream.of(clusterId, operation, nonce, proof)

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -64,9 +64,13 @@ public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations o
                 });
     }
 
-    /** Checks what an operation needs from another node besides CLUSTER_ACTION. */
-    private void check(PeerOperation operation, Call call, RequestContext who, Authorization authorization) {
-        if (operation.needsSecret(call.operation())) {
+    /** Checks what an operation needs from another node besides CLUSTER_ACTION. Returns the cipher of a sealed call. */
+    private Optional<SealedCall> check(
+            PeerOperation operation, Call call, RequestContext who, Authorization authorization) {
+        Optional<SealedCall> cipher = Optional.empty();
+        if (SealedCall.isNeeded(call)) {
+            cipher = Optional.of(new SealedCall(secret.check(call), call.nonce()));
+        } else if (operation.needsSecret(call.operation())) {
             secret.check(call);
         }
         if (operation.needsAlterConfigs(call.operation())) {
@@ -74,6 +78,7 @@ public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations o
                 throw refusal;
             });
         }
+        return cipher;
     }
 
     private Optional<PeerException> lacking(AclOperation right, RequestContext who, Authorization authorization) {
@@ -88,15 +93,15 @@ public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations o
 
     /** Runs a call of this node itself, which needs no right and no secret. */
     CompletableFuture<byte[]> startLocal(Call call) {
-        return start(call, operation -> {});
+        return start(call, operation -> Optional.empty());
     }
 
     /** Runs a call on a thread of its own, unless the check throws. */
-    private CompletableFuture<byte[]> start(Call call, Consumer<PeerOperation> check) {
+    private CompletableFuture<byte[]> start(Call call, Function<PeerOperation, Optional<SealedCall>> check) {
         return CompletableFuture.completedFuture(call).thenComposeAsync(taken -> run(taken, check), threads);
     }
 
-    private CompletableFuture<byte[]> run(Call call, Consumer<PeerOperation> check) {
+    private CompletableFuture<byte[]> run(Call call, Function<PeerOperation, Optional<SealedCall>> check) {
         if (call.targetId() != self.nodeId() || !call.clusterId().equals(self.clusterId())) {
             throw new PeerException(
                     Kind.REFUSED,
@@ -115,10 +120,10 @@ public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations o
                         "operation=" + call.operation()
                                 + " is not offered: the node starts, stops or runs another release"));
         return CompletableFuture.completedFuture(lease.operation())
-                .thenCompose(operation -> {
-                    check.accept(operation);
-                    return invoke(operation, call);
-                })
+                .thenCompose(operation -> check.apply(operation)
+                        .map(cipher -> invoke(operation, cipher.open(call))
+                                .thenApply(result -> cipher.sealResult(call, result)))
+                        .orElseGet(() -> invoke(operation, call)))
                 .whenComplete((result, fault) -> lease.release().run());
     }
 

@@ -5,10 +5,13 @@ import io.gregor.internal.cluster.PeerException.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 
@@ -57,18 +60,32 @@ public record CallSender(CallReceiver local, Connector connector) {
     }
 
     private byte[] exchange(Call call, Duration timeout, boolean withSecret) {
-        if (withSecret) {
-            local.secret().require();
-        }
+        Iterator<Password> secrets = withSecret ? local.secret().require().iterator() : Collections.emptyIterator();
         try (Link link = connector.open(call.targetId(), timeout)) {
             if (!withSecret) {
                 return exchange(link, call);
             }
-            byte[] nonce = exchange(link, Call.of(local.self(), call.targetId(), Call.NONCE, new byte[0]));
-            return exchange(link, local.secret().prove(call, Utils.utf8(nonce)));
+            try {
+                return exchange(link, call, secrets.next());
+            } catch (PeerException fault) {
+                if (fault.kind() != Kind.REFUSED || !secrets.hasNext()) {
+                    throw fault;
+                }
+                return exchange(link, call, secrets.next()); // the other node may not have the new secret yet
+            }
         } catch (IOException fault) {
             throw new CompletionException(fault);
         }
+    }
+
+    private byte[] exchange(Link link, Call call, Password secret) throws IOException {
+        String nonce = Utils.utf8(exchange(link, Call.of(local.self(), call.targetId(), Call.NONCE, new byte[0])));
+        if (!SealedCall.isNeeded(call)) {
+            return exchange(link, ClusterSecret.prove(call, nonce, secret));
+        }
+        SealedCall cipher = new SealedCall(secret, nonce);
+        Call sealed = cipher.seal(call);
+        return cipher.openResult(sealed, exchange(link, ClusterSecret.prove(sealed, nonce, secret)));
     }
 
     private static byte[] exchange(Link link, Call call) throws IOException {

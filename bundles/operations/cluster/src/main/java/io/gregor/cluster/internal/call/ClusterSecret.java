@@ -8,7 +8,10 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.common.Uuid;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Proves and checks knowledge of {@code gregor.cluster.secret}. A proof is an HMAC of the whole call, including its
- * target and a nonce that the target has issued and accepts once. Shared: any thread.
+ * target and a nonce that the target has issued and accepts once. While the secret is being changed, the previous one counts too. Shared: any thread.
  */
 public final class ClusterSecret {
     static final long NONCE_LIFETIME_MS = 120_000;
@@ -31,26 +34,44 @@ public final class ClusterSecret {
     private static final String ALGORITHM = "HmacSHA256";
 
     private final int nodeId;
-    private final @Nullable Password secret;
+    /** The current secret comes first. Empty if there is none. */
+    private final List<Password> secrets;
+
     private final Time time;
 
     /** When each unused nonce was issued. If there are too many, the oldest is forgotten. */
     @GuardedBy("this")
     private final Map<String, Long> issuedMs = new LinkedHashMap<>();
 
-    /** Takes the secret of the static configuration; null if there is none. */
-    public ClusterSecret(int nodeId, @Nullable Password secret, Time time) {
+    /** Takes the secrets of the static configuration, each null if it is not set. A previous one alone does not count. */
+    public ClusterSecret(int nodeId, @Nullable Password secret, @Nullable Password previous, Time time) {
         this.nodeId = nodeId;
-        this.secret = secret;
+        this.secrets = secret == null
+                ? List.of()
+                : Stream.of(secret, previous)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList();
         this.time = time;
     }
 
-    /** Returns the secret, or refuses the call that needs it. */
-    Password require() {
-        if (secret == null) {
+    public boolean isSet() {
+        return !secrets.isEmpty();
+    }
+
+    /** Returns an HMAC of the text for each secret, the current one first. The text must begin with a word for its purpose. */
+    public List<String> seals(String text) {
+        return secrets.stream()
+                .map(secret -> HexFormat.of().formatHex(mac(secret).doFinal(Utils.utf8(text))))
+                .toList();
+    }
+
+    /** Returns the secrets, the current one first, or refuses the call that needs them. */
+    List<Password> require() {
+        if (secrets.isEmpty()) {
             throw refusal(KEY + " is not set: " + WAY_OUT);
         }
-        return secret;
+        return secrets;
     }
 
     synchronized String issueNonce() {
@@ -63,21 +84,25 @@ public final class ClusterSecret {
         return nonce;
     }
 
-    Call prove(Call call, String nonce) {
-        Mac mac;
-        try {
-            mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(Utils.utf8(require().value()), ALGORITHM));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java lacks algorithm=" + ALGORITHM, missing);
-        }
+    static Call prove(Call call, String nonce, Password secret) {
+        Mac mac = mac(secret);
         mac.update(call.with(nonce, "").head());
         mac.update(call.payload());
         return call.with(nonce, HexFormat.of().formatHex(mac.doFinal()));
     }
 
-    /** Uses up the call's nonce, and refuses the call unless its proof is right. */
-    void check(Call call) {
+    static Mac mac(Password secret) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(Utils.utf8(secret.value()), ALGORITHM));
+            return mac;
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("this Java lacks algorithm=" + ALGORITHM, missing);
+        }
+    }
+
+    /** Uses up the call's nonce, and refuses the call unless its proof is right. Returns the secret that it has proved. */
+    Password check(Call call) {
         require();
         if (call.proof().isEmpty()) {
             throw refusal("operation=" + call.operation() + " needs proof of " + KEY);
@@ -85,9 +110,11 @@ public final class ClusterSecret {
         if (!takeNonce(call.nonce())) {
             throw refusal("the proof of " + KEY + " has expired or was used before: try again");
         }
-        if (!MessageDigest.isEqual(Utils.utf8(prove(call, call.nonce()).proof()), Utils.utf8(call.proof()))) {
-            throw refusal(KEY + " differs from that of node " + call.callerId() + ": " + WAY_OUT);
-        }
+        return secrets.stream()
+                .filter(secret -> MessageDigest.isEqual(
+                        Utils.utf8(prove(call, call.nonce(), secret).proof()), Utils.utf8(call.proof())))
+                .findFirst()
+                .orElseThrow(() -> refusal(KEY + " differs from that of node " + call.callerId() + ": " + WAY_OUT));
     }
 
     private synchronized boolean takeNonce(String nonce) {

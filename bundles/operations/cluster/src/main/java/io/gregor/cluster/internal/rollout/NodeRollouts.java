@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.rollout;
 
+import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterNode;
@@ -26,21 +27,25 @@ public final class NodeRollouts implements Rollouts, PeerOperation, StatusSource
     /** The name of the {@link PeerOperation}. */
     public static final String OPERATION = "rollout";
 
+    /** The same for an offer with the files of plugins, whose values are secret. */
+    public static final String SEALED_OPERATION = OPERATION + Peers.SEALED;
+
     private final RolloutHost host;
     private final RolloutCalls calls;
     private final Participant participant;
-    private final CatchUp catchUp;
+    private final RecordKeeper keeper;
     private final AtomicReference<@Nullable Steered> steered = new AtomicReference<>();
 
     private record Steered(RolloutLeader leader, CompletableFuture<Rollouts.Result> result) {}
 
     /** Looks in {@code earlier}, the journal so far, for a rollout that a stop has interrupted. */
-    public NodeRollouts(RolloutHost host, Peers peers, Journal journal, List<JournalEntry> earlier, CatchUp catchUp) {
-        this.catchUp = catchUp;
+    public NodeRollouts(
+            RolloutHost host, Peers peers, Journal journal, List<JournalEntry> earlier, RecordKeeper keeper) {
+        this.keeper = keeper;
         this.host = host;
         this.calls = new RolloutCalls(peers);
         RolloutJournal own = new RolloutJournal(journal);
-        this.participant = new Participant(host, calls, own, own.recover(earlier), catchUp);
+        this.participant = new Participant(host, calls, own, own.recover(earlier), keeper);
     }
 
     @Override
@@ -48,7 +53,7 @@ public final class NodeRollouts implements Rollouts, PeerOperation, StatusSource
             String kind, Map<String, String> arguments, RolloutTerms terms, Consumer<String> progress) {
         participant.checkFree();
         Change change = host.kind(kind).read(arguments);
-        Steered next = new Steered(new RolloutLeader(host, calls, terms, progress), new CompletableFuture<>());
+        Steered next = new Steered(new RolloutLeader(host, calls, keeper, terms, progress), new CompletableFuture<>());
         if (!steered.compareAndSet(null, next)) {
             throw new IllegalArgumentException(
                     "another rollout is in progress; wait for it, or end it with rollout:abort");
@@ -57,7 +62,7 @@ public final class NodeRollouts implements Rollouts, PeerOperation, StatusSource
                 .completeAsync(
                         () -> {
                             try {
-                                return next.leader().run(change, catchUp);
+                                return next.leader().run(change);
                             } finally {
                                 steered.set(null);
                             }
@@ -102,10 +107,6 @@ public final class NodeRollouts implements Rollouts, PeerOperation, StatusSource
 
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
-        if (operation.equals(CatchUp.OPERATION)) {
-            return CompletableFuture.completedFuture(
-                    JsonPayload.write(answer(callerId, JsonPayload.read(payload, CatchUpCall.class))));
-        }
         RolloutCall call = JsonPayload.read(payload, RolloutCall.class);
         String rollout = call.rollout();
         CompletableFuture<?> ready =
@@ -115,20 +116,12 @@ public final class NodeRollouts implements Rollouts, PeerOperation, StatusSource
                     case PREPARE -> participant.prepare(rollout, Objects.requireNonNull(call.offer()));
                     case BEGIN -> participant.begin(rollout);
                     case POLL -> participant.poll(rollout);
+                    case SECURE -> participant.secure(rollout);
                     case KEEP -> participant.keep(rollout);
                     case END -> participant.end(rollout, call.text());
                     case EXPIRE -> participant.expire(rollout);
                     case STATUS, ABORT -> RolloutReply.of(participant.status());
                 }));
-    }
-
-    private Inventory answer(int callerId, CatchUpCall call) {
-        catchUp.revisions().doubt(call.own()::hasLater);
-        if (call.missed() != null) {
-            participant.catchUp(
-                    callerId, call.missed().revision(), call.missed().change());
-        }
-        return catchUp.revisions().inventory();
     }
 
     @Override
@@ -142,6 +135,21 @@ public final class NodeRollouts implements Rollouts, PeerOperation, StatusSource
                         "a rollout is running: " + own.title(),
                         "rollout:show"))
                 : List.of();
+    }
+
+    /** Keeps the rollout in which this node takes part, if the cluster's record has it. */
+    public void keepIfRecorded() {
+        participant.keepIfRecorded();
+    }
+
+    /** Applies rollouts that this node has missed, and returns why it refuses any, by id. It throws during another rollout. */
+    public Map<String, String> catchUp(List<Missed> missed) {
+        return participant.catchUp(missed);
+    }
+
+    /** Runs the listener after each rollout in which this node has taken part. It must not block. */
+    public void afterEnd(Runnable listener) {
+        participant.afterEnd(listener);
     }
 
     /** Whether this node takes part in a rollout now. */

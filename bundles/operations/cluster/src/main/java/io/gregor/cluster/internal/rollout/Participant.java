@@ -3,11 +3,14 @@ package io.gregor.cluster.internal.rollout;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.Traffic;
+import io.gregor.cluster.internal.recorded.RecordKeeper;
+import io.gregor.cluster.internal.recorded.Revision;
 import io.gregor.internal.rollout.Candidate;
-import io.gregor.internal.rollout.Change;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *  free ──PREPARE──▶ waiting ──BEGIN──▶ on trial ──KEEP──▶ kept       END, or an expired lease, frees it in any state
  * </pre>
  *
- * <p>Each step renews the lease. When it expires, the node keeps the change if another node has, because all had passed
- * then. Otherwise it goes back.
+ * <p>Each step renews the lease. When it expires, the node keeps a plugin if the cluster's record has it, and a
+ * setting if another node has kept it. Otherwise it goes back.
  */
 final class Participant {
     static final long LEASE_MS = 20_000;
@@ -30,7 +33,8 @@ final class Participant {
     private final RolloutHost host;
     private final RolloutCalls calls;
     private final RolloutJournal journal;
-    private final CatchUp catchUp;
+    private final RecordKeeper keeper;
+    private final List<Runnable> afterEnd = new CopyOnWriteArrayList<>();
     private volatile Status status;
 
     @GuardedBy("this")
@@ -43,16 +47,14 @@ final class Participant {
     @GuardedBy("this")
     private final Map<String, String> refusals = new HashMap<>();
 
-    private record Part(
-            String who,
-            List<Integer> nodes,
-            Candidate candidate,
-            ErrorGuard guard,
-            Runnable removeGuard,
-            @Nullable Revision revision) {}
+    private record Part(RolloutCall.Offer offer, Candidate candidate, ErrorGuard guard, Runnable removeGuard) {
+        String who() {
+            return offer.terms().who();
+        }
+    }
 
-    Participant(RolloutHost host, RolloutCalls calls, RolloutJournal journal, Status last, CatchUp catchUp) {
-        this.catchUp = catchUp;
+    Participant(RolloutHost host, RolloutCalls calls, RolloutJournal journal, Status last, RecordKeeper keeper) {
+        this.keeper = keeper;
         this.host = host;
         this.calls = calls;
         this.journal = journal;
@@ -61,6 +63,11 @@ final class Participant {
 
     Status status() {
         return status;
+    }
+
+    /** Runs the listener after each rollout. It must not block. */
+    void afterEnd(Runnable listener) {
+        afterEnd.add(listener);
     }
 
     void checkFree() {
@@ -74,23 +81,16 @@ final class Participant {
 
     synchronized RolloutReply prepare(String rollout, RolloutCall.Offer offer) {
         checkFree();
-        if (offer.revision() != null && catchUp.revisions().inventory().hasLater(offer.revision())) {
-            throw new IllegalArgumentException(
-                    "it has a later rollout of " + offer.revision().subject()
-                            + " than the steering node knows of; run the command on another broker");
+        if (offer.revisions().stream().anyMatch(keeper.applied().record()::hasLater)) {
+            throw new IllegalArgumentException("it has a later rollout of "
+                    + offer.change().title() + " than the steering node knows of; run the command on another broker");
         }
         Candidate candidate = host.kind(offer.change().kind()).prepare(offer.change(), offer.terms());
         if (offer.terms().isDryRun()) {
             candidate.close();
         } else {
             ErrorGuard guard = new ErrorGuard(host.time());
-            part = new Part(
-                    offer.terms().who(),
-                    offer.nodes(),
-                    candidate,
-                    guard,
-                    host.addFilter(guard, ErrorGuard.RETRY.keySet()),
-                    offer.revision());
+            part = new Part(offer, candidate, guard, host.addFilter(guard, ErrorGuard.RETRY.keySet()));
             status = new Status(
                     rollout,
                     offer.change().title(),
@@ -132,13 +132,17 @@ final class Participant {
                 own.guard().reveal(Traffic.of(host.totals())));
     }
 
+    synchronized RolloutReply secure(String rollout) {
+        current(rollout).candidate().secure();
+        return poll(rollout);
+    }
+
     synchronized RolloutReply keep(String rollout) {
         if (!hasKept(status, rollout)) {
             Part own = current(rollout);
+            keeper.known().add(own.offer().recorded());
             own.candidate().keep();
-            if (own.revision() != null) {
-                catchUp.revisions().add(own.revision());
-            }
+            keeper.applied().add(own.offer().revisions());
             status = status.asKept();
             renew();
         }
@@ -158,45 +162,67 @@ final class Participant {
             status = status.ended(text);
             journal.add(own.who(), status, own.candidate().notes());
             host.later(GUARD_LINGER_MS, own.removeGuard());
-            catchUp.compare();
+            afterEnd.forEach(Runnable::run);
         }
         return RolloutReply.of(status);
     }
 
-    /** Applies a rollout that the other nodes have passed: with all checks, but without the time on trial. */
-    synchronized void catchUp(int sender, Revision revision, Change change) {
-        checkFree();
-        if (!catchUp.revisions().inventory().lacks(revision)) {
-            return;
+    /** Keeps the open rollout if the cluster's record has it. The leading node may be lost. */
+    synchronized void keepIfRecorded() {
+        if (status.open() && keeper.known().record().hasRollout(status.rollout())) {
+            keep(status.rollout());
         }
-        Status missed = new Status(revision.rollout(), change.title(), sender, false, false, "");
-        try {
-            String effect = apply(host.kind(change.kind()).prepare(change, revision.terms()));
-            host.kind(change.kind()).caughtUp(change);
-            catchUp.revisions().add(revision);
-            status = missed.asKept().ended("caught up from node " + sender + ": " + effect);
-            journal.add(revision.terms().who(), status);
-        } catch (IllegalArgumentException refused) {
-            String reason = CallFaults.reason(refused);
-            String gist = revision.rollout() + reason.replaceAll("\\d", ""); // without the numbers of temporary files
-            if (!gist.equals(refusals.put(revision.subject(), gist))) {
-                status = missed.ended("refused to catch up from node " + sender + ": " + reason);
-                journal.add(revision.terms().who(), status);
-            }
-            throw refused;
-        }
-        catchUp.compare();
     }
 
-    private static String apply(Candidate candidate) {
-        try {
-            if (candidate.isNeeded()) {
-                candidate.begin();
+    /** Applies rollouts that the other nodes have passed: with all checks, but without a trial. Returns why it refuses any, by id. */
+    synchronized Map<String, String> catchUp(List<Missed> all) {
+        checkFree();
+        Map<String, String> refused = new HashMap<>();
+        all.forEach(one -> refusal(one).ifPresent(reason -> refused.put(one.rollout(), reason)));
+        List<Missed> taken =
+                all.stream().filter(one -> !refused.containsKey(one.rollout())).toList();
+        if (!taken.isEmpty()) {
+            try {
+                install(taken);
+            } catch (IllegalArgumentException fault) {
+                taken.forEach(one -> refused.put(one.rollout(), refuse(one, fault)));
             }
-            candidate.keep();
-            return candidate.effect();
-        } finally {
-            candidate.close();
+        }
+        return refused;
+    }
+
+    @GuardedBy("this")
+    private Optional<String> refusal(Missed missed) {
+        try {
+            host.plugins().check(missed.named());
+            return Optional.empty();
+        } catch (IllegalArgumentException fault) {
+            return Optional.of(refuse(missed, fault));
+        }
+    }
+
+    @GuardedBy("this")
+    private String refuse(Missed missed, IllegalArgumentException fault) {
+        String reason = CallFaults.reason(fault);
+        String gist = missed.rollout() + reason.replaceAll("\\d", ""); // without the numbers of temporary files
+        if (!gist.equals(refusals.put(missed.revisions().get(0).subject(), gist))) {
+            status = missed.status(false, false, "refused to catch up", ": " + reason);
+            journal.add(missed.who(), status);
+        }
+        return reason;
+    }
+
+    @GuardedBy("this")
+    private void install(List<Missed> all) {
+        List<String> effects =
+                host.plugins().install(all.stream().map(Missed::named).toList());
+        List<Revision> revisions =
+                all.stream().flatMap(one -> one.revisions().stream()).toList();
+        host.plugins().withdraw(revisions.stream().map(Revision::wanted).toList());
+        keeper.applied().add(revisions);
+        for (int i = 0; i < all.size(); i++) {
+            status = all.get(i).status(false, true, "caught up", ": " + effects.get(i));
+            journal.add(all.get(i).who(), status);
         }
     }
 
@@ -207,7 +233,10 @@ final class Participant {
         }
         int steerer = status.steerer();
         String lost = "the steering node " + steerer + " was lost";
-        List<Integer> asked = current(rollout).nodes().stream()
+        if (!current(rollout).offer().recorded().isEmpty()) {
+            return endByRecord(rollout, lost);
+        }
+        List<Integer> asked = current(rollout).offer().nodes().stream()
                 .filter(node -> node != steerer)
                 .toList();
         if (!status.kept()
@@ -223,6 +252,23 @@ final class Participant {
                     rollout,
                     "incomplete: " + lost + ", and the change is kept elsewhere but not here: "
                             + CallFaults.reason(fault));
+        }
+    }
+
+    /** A node that fails to keep what the record has catches up afterwards. */
+    @GuardedBy("this")
+    private RolloutReply endByRecord(String rollout, String lost) {
+        keeper.read();
+        if (!keeper.known().record().hasRollout(rollout)) {
+            return end(rollout, "rolled back: " + lost);
+        }
+        String result = "rolled out: " + status.title() + "; " + lost;
+        try {
+            keep(rollout);
+            return end(rollout, result);
+        } catch (RuntimeException fault) {
+            return end(
+                    rollout, result + ", and this node follows as soon as it can (" + CallFaults.reason(fault) + ")");
         }
     }
 

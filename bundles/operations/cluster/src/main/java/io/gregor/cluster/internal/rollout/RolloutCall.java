@@ -1,8 +1,10 @@
 package io.gregor.cluster.internal.rollout;
 
+import io.gregor.cluster.internal.recorded.Revision;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,8 @@ record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer
         PREPARE,
         BEGIN,
         POLL,
+        /** All have passed, and the record is about to be stored. Release 0.4 does not know this step. */
+        SECURE,
         KEEP,
         END,
         STATUS,
@@ -24,8 +28,27 @@ record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer
         EXPIRE
     }
 
-    /** A change, with the node that steers it and all that take part. Immutable. */
-    record Offer(Change change, RolloutTerms terms, int steerer, List<Integer> nodes, @Nullable Revision revision) {}
+    /**
+     * A change, with the node that steers it and all that take part. Immutable.
+     *
+     * @param revision that of a plugin, while some node knows no record
+     * @param recorded what the cluster's record gets if the rollout is kept; else empty
+     */
+    record Offer(
+            Change change,
+            RolloutTerms terms,
+            int steerer,
+            List<Integer> nodes,
+            @Nullable Revision revision,
+            List<Revision> recorded) {
+        Offer {
+            recorded = Objects.requireNonNullElse(recorded, List.of());
+        }
+
+        List<Revision> revisions() {
+            return revision == null ? recorded : List.of(revision);
+        }
+    }
 
     static RolloutCall of(Step step, String rollout) {
         return new RolloutCall(step, rollout, "", null);

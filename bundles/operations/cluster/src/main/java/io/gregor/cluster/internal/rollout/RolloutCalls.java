@@ -23,7 +23,7 @@ record RolloutCalls(Peers peers) {
         return switch (call.step()) {
             case PREPARE, BEGIN, ABORT, EXPIRE -> once(node, call, LONG);
             case STATUS -> once(node, call, BRIEF);
-            case KEEP -> twice(node, call, LONG);
+            case SECURE, KEEP -> twice(node, call, LONG);
             case POLL, END -> twice(node, call, BRIEF);
         };
     }
@@ -57,7 +57,10 @@ record RolloutCalls(Peers peers) {
     }
 
     private CompletableFuture<RolloutReply> once(int node, RolloutCall call, Duration timeout) {
-        return peers.callWithSecret(node, NodeRollouts.OPERATION, JsonPayload.write(call), timeout)
+        RolloutCall.Offer offer = call.offer();
+        String operation =
+                offer == null || offer.recorded().isEmpty() ? NodeRollouts.OPERATION : NodeRollouts.SEALED_OPERATION;
+        return peers.callWithSecret(node, operation, JsonPayload.write(call), timeout)
                 .thenApply(bytes -> JsonPayload.read(bytes, RolloutReply.class));
     }
 }

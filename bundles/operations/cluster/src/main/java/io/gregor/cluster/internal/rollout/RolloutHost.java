@@ -2,6 +2,7 @@ package io.gregor.cluster.internal.rollout;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.internal.dispatch.DispatchView;
+import io.gregor.internal.rollout.LocalPlugins;
 import io.gregor.internal.rollout.RolloutKind;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,9 @@ import org.apache.kafka.common.utils.Time;
 public interface RolloutHost {
     /** The kind of this name; throws {@link IllegalArgumentException} if the node has none. */
     RolloutKind kind(String name);
+
+    /** The plugins of this node; throws {@link IllegalArgumentException} while their bundle does not run. */
+    LocalPlugins plugins();
 
     /** The requests of the broker role, or else of the controller role. */
     Map<String, DispatchView.ApiTotals> totals();

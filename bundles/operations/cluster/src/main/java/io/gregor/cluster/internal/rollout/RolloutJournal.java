@@ -53,7 +53,7 @@ record RolloutJournal(Journal journal) {
                 Status last = new Status(subject[0], subject[subject.length - 1], -1, false, false, entry.result());
                 if (entry.state() == State.IN_PROGRESS) {
                     last = last.ended(
-                            "interrupted: this node stopped, and lost what was on trial; if rollout:show has nodes that kept the change, roll it out again");
+                            "interrupted: this node stopped, and lost what was on trial; it gets a plugin that the cluster has recorded, and rollout:show has the result");
                     add("", last);
                 }
                 return last;

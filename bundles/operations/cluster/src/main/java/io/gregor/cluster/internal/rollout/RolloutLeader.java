@@ -6,6 +6,9 @@ import static io.gregor.cluster.internal.judge.Watch.seconds;
 import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.RolloutNodes;
 import io.gregor.cluster.internal.judge.Watch;
+import io.gregor.cluster.internal.recorded.RecordKeeper;
+import io.gregor.cluster.internal.recorded.Revision;
+import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.internal.rollout.Rollouts.Result;
@@ -19,7 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Leads one rollout; messages call its node the steering node. Owned by the leading thread; any thread may call {@link #abort}.
@@ -29,13 +32,15 @@ import org.jspecify.annotations.Nullable;
  *        └─▶ refused          └───────────────────────┴─▶ rolled back        └─▶ incomplete
  * </pre>
  *
- * <p>The nodes are asked in the order of their ids, so the first one decides between two rollouts that start at once.
+ * <p>A rollout of plugins is kept at the moment when the cluster's record is stored, so it cannot end half done.
+ * The nodes are asked in the order of their ids, so the first one decides between two rollouts that start at once.
  */
 final class RolloutLeader implements Watch.Nodes {
     private final String id =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     private final RolloutHost host;
     private final RolloutCalls calls;
+    private final RecordKeeper keeper;
     private final RolloutTerms terms;
     private final RolloutNodes members;
     private final Consumer<String> progress;
@@ -45,9 +50,11 @@ final class RolloutLeader implements Watch.Nodes {
     private final Map<Integer, Long> beganMs = new HashMap<>();
     private long renewedMs;
 
-    RolloutLeader(RolloutHost host, RolloutCalls calls, RolloutTerms terms, Consumer<String> progress) {
+    RolloutLeader(
+            RolloutHost host, RolloutCalls calls, RecordKeeper keeper, RolloutTerms terms, Consumer<String> progress) {
         this.host = host;
         this.calls = calls;
+        this.keeper = keeper;
         this.terms = terms;
         this.progress = progress;
         this.members = RolloutNodes.of(calls.peers().nodes(), terms);
@@ -63,9 +70,11 @@ final class RolloutLeader implements Watch.Nodes {
         aborted.complete(reason);
     }
 
-    Result run(Change change, CatchUp catchUp) {
+    Result run(Change change) {
+        RolloutCall.Offer offer;
         try {
-            prepare(change, catchUp.next(id, change, terms));
+            offer = offer(change);
+            prepare(offer);
         } catch (RuntimeException refused) {
             return end(false, CallFaults.refusal(refused));
         }
@@ -77,17 +86,45 @@ final class RolloutLeader implements Watch.Nodes {
         } catch (RuntimeException worse) {
             return end(false, "rolled back: " + CallFaults.reason(worse));
         }
-        return keep(change);
+        return offer.recorded().isEmpty() ? keep(change) : record(offer);
     }
 
-    private void prepare(Change change, @Nullable Revision revision) {
-        progress.accept("rollout " + id + ": " + change.title());
+    private RolloutCall.Offer offer(Change change) {
+        if (change.all().get(0).value(Change.SUBJECT).isEmpty()) {
+            return new RolloutCall.Offer(change, terms, members.leader(), members.ids(), null, List.of());
+        }
+        Change named = Change.of(
+                change.all().stream().map(part -> part.with(Change.ROLLOUT, id)).toList());
+        List<Revision> revisions =
+                keeper.next(id, named, terms, runningSkipped(), host.time().milliseconds());
+        List<Integer> older = keeper.metadata().olderNodes();
+        if (older.isEmpty()) {
+            return new RolloutCall.Offer(named, terms, members.leader(), members.ids(), null, revisions);
+        }
+        if (revisions.size() > 1 || revisions.get(0).subject().endsWith(".cfg")) {
+            throw new IllegalArgumentException(
+                    "nodes=" + older
+                            + " run an earlier release, which takes one plugin at a time and no .cfg file; upgrade or unregister them");
+        }
+        return new RolloutCall.Offer(named, terms, members.leader(), members.ids(), revisions.get(0), List.of());
+    }
+
+    private List<Integer> runningSkipped() {
+        List<Integer> skipped = calls.peers().nodes().stream()
+                .filter(node -> !node.isFenced() && terms.skipped().contains(node.id()))
+                .map(ClusterNode::id)
+                .toList();
+        return calls.sendAll(skipped, RolloutCall.of(RolloutCall.Step.STATUS, "")).entrySet().stream()
+                .filter(asked ->
+                        asked.getValue().handle((reply, fault) -> fault == null).join())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void prepare(RolloutCall.Offer offer) {
+        progress.accept("rollout " + id + ": " + offer.change().title());
         members.leftOut().forEach((node, why) -> say(node, "left out: " + why));
-        RolloutCall call = new RolloutCall(
-                RolloutCall.Step.PREPARE,
-                id,
-                "",
-                new RolloutCall.Offer(change, terms, members.leader(), members.ids(), revision));
+        RolloutCall call = new RolloutCall(RolloutCall.Step.PREPARE, id, "", offer);
         for (int node : members.ids()) {
             if (!terms.isDryRun()) {
                 asked.add(node);
@@ -130,6 +167,38 @@ final class RolloutLeader implements Watch.Nodes {
             readings.put(node, new Watch.Reading(reply.traffic(), reply.uses(), reply.text()));
         });
         return readings;
+    }
+
+    /** A node that fails after the record is stored follows it by itself. */
+    private Result record(RolloutCall.Offer offer) {
+        try {
+            members.ids().forEach(node -> call(node, RolloutCall.of(RolloutCall.Step.SECURE, id)));
+            progress.accept("storing the record");
+            await(-1, CompletableFuture.runAsync(() -> keeper.store(offer.recorded()), work -> host.later(0, work)));
+        } catch (RuntimeException fault) {
+            return end(
+                    false,
+                    Errors.maybeUnwrapException(fault) instanceof RecordKeeper.UnconfirmedException
+                            ? "incomplete: " + CallFaults.reason(fault)
+                                    + "; all brokers follow the record if it is stored after all, and otherwise none; see plugin:list --cluster"
+                            : "rolled back: " + CallFaults.reason(fault));
+        }
+        List<Integer> kept = new ArrayList<>();
+        StringBuilder late = new StringBuilder();
+        for (int node : members.keepOrder()) {
+            try {
+                call(node, RolloutCall.of(RolloutCall.Step.KEEP, id));
+                kept.add(node);
+            } catch (RuntimeException fault) {
+                late.append("; node ")
+                        .append(node)
+                        .append(" follows as soon as it can (")
+                        .append(CallFaults.reason(fault))
+                        .append(')');
+            }
+        }
+        beganMs.clear();
+        return end(true, "rolled out: " + offer.change().title() + " " + members.describe(kept) + late);
     }
 
     /** Once a node may have kept the change, the only way to one state on all nodes is forward. */
@@ -176,9 +245,12 @@ final class RolloutLeader implements Watch.Nodes {
         return new Result(isDone, text);
     }
 
-    /** Renews the leases of the other nodes while it waits. */
     private RolloutReply call(int node, RolloutCall call) {
-        CompletableFuture<RolloutReply> reply = calls.send(node, call);
+        return await(node, calls.send(node, call));
+    }
+
+    /** Renews the leases of the other nodes while it waits for this one. */
+    private <T> T await(int node, CompletableFuture<T> reply) {
         while (!reply.isDone()) {
             host.await(reply, SLICE_MS);
             if (nowMs() - renewedMs >= SLICE_MS) {

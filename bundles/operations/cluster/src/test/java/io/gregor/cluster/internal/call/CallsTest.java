@@ -35,6 +35,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallsTest {
     private static final String SECRET = "0123456789abcdef";
@@ -83,6 +85,52 @@ class CallsTest {
         assertThat(leases).hasValue(0);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"install", "install.sealed"})
+    void thePreviousSecretCountsInBothDirections(String operation) {
+        assertThat(send(node(1, "a new secret", SECRET), operation, true).join())
+                .isEqualTo(JAR);
+        target = node(2, "a new secret", SECRET);
+        assertThat(send(caller, operation, true).join()).isEqualTo(JAR);
+        assertFails(send(node(1, "another", "a third"), operation, true), Kind.REFUSED, "differs");
+        assertThat(runs).hasSize(2);
+    }
+
+    @Test
+    void aSealedCallShowsNeitherItsPayloadNorItsResult() {
+        byte[] values = Utils.utf8("password=hunter2");
+        StringBuilder wire = new StringBuilder();
+        CallSender tapped = new CallSender(caller, (id, timeout) -> new DirectLink() {
+            @Override
+            public ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException {
+                wire.append(Utils.utf8(Utils.toArray(payload)));
+                ByteBuffer reply = super.exchange(head, payload);
+                wire.append(Utils.utf8(Utils.toArray(reply)));
+                return reply;
+            }
+        });
+
+        assertThat(tapped.send(2, "read.sealed", values, LIMIT, true).join()).isEqualTo(values);
+        assertThat(wire).isNotEmpty().doesNotContain("hunter2");
+        assertFails(send(caller, "read.sealed", false), Kind.REFUSED, "needs proof");
+    }
+
+    @Test
+    void aSealedResultCannotBeForgedOrTakenFromAnEarlierCall() {
+        List<ByteBuffer> recorded = new ArrayList<>();
+        CallSender.Link recording = new DirectLink() {
+            @Override
+            public ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException {
+                recorded.add(recorded.size() < 2 ? super.exchange(head, payload) : recorded.get(recorded.size() - 2));
+                return recorded.get(recorded.size() - 1).duplicate();
+            }
+        };
+        CallSender sender = new CallSender(caller, (id, timeout) -> recording);
+
+        assertThat(sender.send(2, "read.sealed", JAR, LIMIT, true).join()).isEqualTo(JAR);
+        assertFails(sender.send(2, "read.sealed", JAR, LIMIT, true), Kind.UNREACHABLE, "lacks the proof");
+    }
+
     @Test
     void aCallFromTheNetworkIsNeverLocal() {
         assertThatThrownBy(() -> deliver(Call.of(target.self(), 2, "install", JAR)))
@@ -108,7 +156,7 @@ class CallsTest {
                 Call.of(target.self(), 2, "install", JAR),
                 Call.of(caller.self(), 2, "remove", JAR),
                 Call.of(caller.self(), 2, "install", new byte[3]))) {
-            Call signed = caller.secret().prove(other, target.secret().issueNonce());
+            Call signed = ClusterSecret.prove(other, target.secret().issueNonce(), new Password(SECRET));
 
             assertThatThrownBy(() -> deliver(proven().with(signed.nonce(), signed.proof())))
                     .hasMessageContaining("differs");
@@ -177,10 +225,8 @@ class CallsTest {
     }
 
     private Call proven() {
-        return caller.secret()
-                .prove(
-                        Call.of(caller.self(), 2, "install", JAR),
-                        target.secret().issueNonce());
+        return ClusterSecret.prove(
+                Call.of(caller.self(), 2, "install", JAR), target.secret().issueNonce(), new Password(SECRET));
     }
 
     private void deliver(Call call) throws IOException {
@@ -196,9 +242,17 @@ class CallsTest {
     }
 
     private CallReceiver node(int id, String secret) {
+        return node(id, secret, null);
+    }
+
+    private CallReceiver node(int id, String secret, String previous) {
         return new CallReceiver(
                 new NodeIdentity(id, "cluster", Uuid.ZERO_UUID, Map.of()),
-                new ClusterSecret(id, secret == null ? null : new Password(secret), time),
+                new ClusterSecret(
+                        id,
+                        secret == null ? null : new Password(secret),
+                        previous == null ? null : new Password(previous),
+                        time),
                 this::find,
                 Runnable::run);
     }
@@ -233,7 +287,7 @@ class CallsTest {
         }
     }
 
-    private final class DirectLink implements CallSender.Link {
+    private class DirectLink implements CallSender.Link {
         @Override
         public ByteBuffer exchange(ByteBuffer head, ByteBuffer payload) throws IOException {
             FakeRequest request = FakeRequest.ofBytes(

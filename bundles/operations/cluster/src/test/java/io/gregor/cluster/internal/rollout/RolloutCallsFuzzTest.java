@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.cluster.internal.judge.ApiTraffic;
 import io.gregor.cluster.internal.judge.Traffic;
+import io.gregor.cluster.internal.recorded.PluginRecord;
+import io.gregor.cluster.internal.recorded.Revision;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.shared.payload.JsonPayload;
@@ -22,17 +24,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RolloutCallsFuzzTest {
     static Stream<Object> messages() {
         RolloutTerms terms = new RolloutTerms("jane", 30, 1, 2, Set.of(3), true, false, false);
-        Revision revision = new Revision("plugin", "masking", "d", "r", terms, 7, 8, Map.of(3, "i"));
+        Revision revision = new Revision("plugin", "masking", "d", "r", terms, 7, 8, Map.of(3, "i"), List.of("w"));
         return Stream.of(
-                new CatchUpCall(
-                        new Inventory(List.of(revision), Set.of(revision)),
-                        new CatchUpCall.Missed(revision, new Change("plugin", "title", Map.of()))),
+                new PluginRecord(List.of(revision)),
                 new RolloutCall(
                         RolloutCall.Step.PREPARE,
                         "r",
                         "",
                         new RolloutCall.Offer(
-                                new Change("settings", "title", Map.of("a", "1")), terms, 1, List.of(1, 2), revision)),
+                                new Change("settings", "title", Map.of("a", "1")),
+                                terms,
+                                1,
+                                List.of(1, 2),
+                                revision,
+                                List.of(revision))),
                 new RolloutReply(Status.NONE, true, "text", 4, new Traffic(Map.of("Produce", ApiTraffic.NONE))));
     }
 

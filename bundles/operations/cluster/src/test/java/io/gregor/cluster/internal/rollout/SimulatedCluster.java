@@ -2,6 +2,13 @@ package io.gregor.cluster.internal.rollout;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.call.ClusterSecret;
+import io.gregor.cluster.internal.following.RecordCalls;
+import io.gregor.cluster.internal.following.RecordFollower;
+import io.gregor.cluster.internal.following.RecordStatus;
+import io.gregor.cluster.internal.previous.CatchUp;
+import io.gregor.cluster.internal.recorded.RecordKeeper;
+import io.gregor.cluster.internal.recorded.RecordMetadata;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
@@ -13,6 +20,7 @@ import io.gregor.internal.dispatch.DispatchView;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.rollout.Candidate;
 import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.LocalPlugins;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.shared.payload.JsonPayload;
@@ -21,8 +29,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,13 +40,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Time;
 
 /** Three brokers and a controller on one thread, with a clock that moves when a rollout waits. Owned by the test's thread. */
 public final class SimulatedCluster {
     public static final int CONTROLLER = 9;
+    static final String SECRET = "the first secret";
+    static final long WAIT_MS = 30_000;
 
     public final ManualTime time = new ManualTime();
     public final List<String> progress = new ArrayList<>();
@@ -47,6 +62,18 @@ public final class SimulatedCluster {
     private final Path homes;
 
     private long metadataOffset;
+
+    /** The record of plugins in the metadata. */
+    final Map<String, String> pieces = new HashMap<>();
+
+    /** The nodes that are registered with release 0.4. */
+    final List<Integer> older = new ArrayList<>();
+
+    /** The controller's response to a write of the record, and what happens right after one. */
+    Errors storing = Errors.NONE;
+
+    Runnable afterStore = () -> {};
+    int stores;
     private final List<Task> tasks = new ArrayList<>();
 
     private record Task(long dueMs, Runnable work) {}
@@ -88,7 +115,15 @@ public final class SimulatedCluster {
         node.isFenced = isAway;
         node.isCutOff = isAway;
         metadataOffset++;
-        nodes.values().stream().filter(one -> !one.isCutOff).forEach(one -> one.watcher.accept(Set.of(id)));
+        publish(Set.of(id));
+    }
+
+    /** Lets the nodes that can be reached see the metadata. */
+    void publish(Set<Integer> changed) {
+        nodes.values().stream().filter(one -> !one.isCutOff).forEach(one -> {
+            one.seen = Map.copyOf(pieces);
+            one.watchers.forEach(watcher -> watcher.accept(changed));
+        });
     }
 
     public String rollOut() {
@@ -128,7 +163,14 @@ public final class SimulatedCluster {
     }
 
     /** Everything around the rollouts of one node. */
-    public final class Node implements RolloutHost, Peers, Journal, RolloutKind, Candidate, Registrations {
+    public final class Node
+            implements RolloutHost,
+                    Peers,
+                    Journal,
+                    RolloutKind,
+                    Candidate,
+                    RecordMetadata,
+                    RecordFollower.Surroundings {
         public final int id;
         public final List<JournalEntry> journal = new ArrayList<>();
         final Map<RolloutCall.Step, Runnable> before = new EnumMap<>(RolloutCall.Step.class);
@@ -144,9 +186,16 @@ public final class SimulatedCluster {
         int filters;
         int calls;
         RolloutKind kind = this;
+        final FakePlugins plugins = new FakePlugins();
+        String secret = SECRET;
+        String previousSecret;
+        RecordFollower follower;
+        RecordStatus status;
         private CatchUp catchUp;
+        private RecordCalls recordCalls;
+        private Map<String, String> seen = Map.of();
         private int starts;
-        private Consumer<Set<Integer>> watcher = changed -> {};
+        private final List<Consumer<Set<Integer>>> watchers = new ArrayList<>();
         private final Map<Errors, Long> results = new EnumMap<>(Errors.class);
         private long requests;
         private long ns;
@@ -161,11 +210,70 @@ public final class SimulatedCluster {
             has = isKept;
             if (starts++ > 0) {
                 catchUp.close();
-                watcher = changed -> {};
+                follower.close();
             }
-            catchUp = new CatchUp(this, this, this, new KeptRevisions(homes.resolve(id + ".json"), "cluster"));
-            rollouts = new NodeRollouts(this, this, this, List.copyOf(journal), catchUp);
-            catchUp.compare();
+            watchers.clear();
+            seen = Map.copyOf(pieces);
+            Path home = homes.resolve(String.valueOf(id));
+            home.toFile().mkdirs();
+            RecordKeeper keeper = new RecordKeeper(
+                    home, "cluster", new ClusterSecret(id, password(secret), password(previousSecret), time), this);
+            rollouts = new NodeRollouts(this, this, this, List.copyOf(journal), keeper);
+            catchUp = new CatchUp(this, this, keeper, rollouts);
+            recordCalls = new RecordCalls(this, this, keeper);
+            follower = new RecordFollower(this, keeper, recordCalls, rollouts, this);
+            status = new RecordStatus(this, keeper, follower);
+            follower.start(id == CONTROLLER);
+            follower.opened(WAIT_MS);
+        }
+
+        private static Password password(String text) {
+            return text == null ? null : new Password(text);
+        }
+
+        private boolean sharesSecretWith(Node other) {
+            return other == this
+                    || Stream.of(secret, previousSecret)
+                            .filter(Objects::nonNull)
+                            .anyMatch(own -> own.equals(other.secret) || own.equals(other.previousSecret));
+        }
+
+        @Override
+        public LocalPlugins plugins() {
+            return plugins;
+        }
+
+        @Override
+        public boolean isPrepared() {
+            return true;
+        }
+
+        @Override
+        public boolean lacksGuardrails() {
+            return catchUp.lacksGuardrails();
+        }
+
+        @Override
+        public List<Integer> olderNodes() {
+            return older;
+        }
+
+        @Override
+        public Map<String, String> pieces() {
+            return seen;
+        }
+
+        @Override
+        public CompletableFuture<ApiError> store(Map<String, String> changed) {
+            Errors result = isCutOff ? Errors.REQUEST_TIMED_OUT : storing;
+            if (result == Errors.NONE) {
+                stores++;
+                metadataOffset++;
+                changed.forEach((key, value) -> pieces.compute(key, (same, old) -> value));
+                publish(Set.of());
+                afterStore.run();
+            }
+            return CompletableFuture.completedFuture(new ApiError(result));
         }
 
         @Override
@@ -180,7 +288,7 @@ public final class SimulatedCluster {
 
         @Override
         public void watch(Consumer<Set<Integer>> listener) {
-            watcher = listener;
+            watchers.add(listener);
         }
 
         public void resetCounters() {
@@ -233,7 +341,7 @@ public final class SimulatedCluster {
 
         @Override
         public void await(CompletableFuture<?> future, long limitMs) {
-            pass(limitMs);
+            pass(future.isDone() && limitMs < 1_000 ? 0 : limitMs);
         }
 
         @Override
@@ -262,21 +370,31 @@ public final class SimulatedCluster {
         public CompletableFuture<byte[]> callWithSecret(int to, String operation, byte[] payload, Duration timeout) {
             try {
                 calls++;
-                boolean isRollout = operation.equals(NodeRollouts.OPERATION);
+                boolean isRollout =
+                        operation.equals(NodeRollouts.OPERATION) || operation.equals(NodeRollouts.SEALED_OPERATION);
                 if (isRollout) {
                     node(to).before
                             .getOrDefault(
                                     JsonPayload.read(payload, RolloutCall.class).step(), () -> {})
                             .run();
                 }
+                if (!sharesSecretWith(node(to))) {
+                    return CompletableFuture.failedFuture(
+                            new PeerException(PeerException.Kind.REFUSED, to, "the secret differs"));
+                }
+                PeerOperation target =
+                        switch (operation) {
+                            case CatchUp.OPERATION -> node(to).catchUp;
+                            case RecordCalls.OPERATION -> node(to).recordCalls;
+                            default ->
+                                isRollout ? node(to).rollouts : node(to).updates.get();
+                        };
                 return isCutOff || node(to).isCutOff
                         ? CompletableFuture.failedFuture(
                                 new PeerException(PeerException.Kind.UNREACHABLE, to, "no response"))
-                        : (isRollout ? node(to).rollouts : node(to).updates.get())
-                                .run(operation, id, payload)
-                                .exceptionally(fault -> {
-                                    throw new PeerException(PeerException.Kind.FAILED, to, CallFaults.reason(fault));
-                                });
+                        : target.run(operation, id, payload).exceptionally(fault -> {
+                            throw new PeerException(PeerException.Kind.FAILED, to, CallFaults.reason(fault));
+                        });
             } catch (IllegalArgumentException refused) {
                 return CompletableFuture.failedFuture(
                         new PeerException(PeerException.Kind.FAILED, to, refused.getMessage()));

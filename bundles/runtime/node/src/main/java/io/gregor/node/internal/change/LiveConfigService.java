@@ -4,6 +4,11 @@ import io.gregor.internal.change.ConfigReload;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.ListenerConfig;
 import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.internal.change.LiveConfig.Proposal;
+import io.gregor.internal.change.LiveConfig.Scope;
+import io.gregor.internal.change.LiveConfig.Store;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
@@ -11,6 +16,7 @@ import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shared.keys.RecordKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.image.publisher.MetadataPublisher;
@@ -112,9 +119,25 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
     }
 
     private CompletableFuture<Outcome> propose(Proposal proposal, @Nullable Store store) {
-        Map<String, @Nullable String> copy = Collections.unmodifiableMap(new TreeMap<>(proposal.values()));
+        Map<String, @Nullable String> settings = new TreeMap<>(proposal.values());
+        if (proposal.scope() == Scope.CLUSTER
+                && settings.keySet().removeIf(RecordKeys::contain)
+                && (store == null || settings.isEmpty())) {
+            return passRecord(store).thenApply(error -> new Outcome(error, -1, CompletableFuture.completedFuture("")));
+        }
+        Map<String, @Nullable String> copy = Collections.unmodifiableMap(settings);
         Proposal own = new Proposal(proposal.who(), proposal.source(), proposal.scope(), copy, proposal.isDryRun());
         return submit(outcome -> reconfiguration.propose(new PendingChange(own, store, -1, outcome)));
+    }
+
+    /** The record of plugins arrives in a request like a setting, and only its seal tells a broker's from anybody else's. */
+    private static CompletableFuture<ApiError> passRecord(@Nullable Store store) {
+        return store != null
+                ? store.store()
+                : CompletableFuture.completedFuture(new ApiError(
+                        Errors.INVALID_CONFIG,
+                        "keys like " + RecordKeys.piece(0)
+                                + " hold the record of plugins; change it with plugin:rollout"));
     }
 
     @Override
@@ -224,6 +247,11 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
     /** Returns the store that sends this node's own changes to the controller. */
     public ControllerStore controllerStore() {
         return ownStore;
+    }
+
+    @Override
+    public CompletableFuture<ApiError> storeRecord(Map<String, @Nullable String> values) {
+        return ownStore.store(Scope.CLUSTER, values, false);
     }
 
     /** Creates a publisher that delivers the stored values; the caller installs it in a metadata feed. */

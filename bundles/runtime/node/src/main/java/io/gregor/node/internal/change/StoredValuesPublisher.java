@@ -1,6 +1,8 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.shared.keys.RecordKeys;
 import io.gregor.shared.time.RunningTime;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -73,11 +75,14 @@ final class StoredValuesPublisher implements MetadataPublisher {
                 && delta.configsDelta() != null
                 && delta.configsDelta().changes().containsKey(node);
         CompletableFuture<Void> processed = listener.values(
-                new StoredValues(configs.configMapForResource(cluster), configs.configMapForResource(node)), isOfNode);
+                new StoredValues(
+                        RecordKeys.leftOut(configs.configMapForResource(cluster)), configs.configMapForResource(node)),
+                isOfNode);
         if (isFirst) {
             isFirst = false;
             await(processed);
-        } else if (delta.configsDelta().changes().containsKey(cluster)) {
+        } else if (delta.configsDelta().changes().containsKey(cluster)
+                && !isOnlyRecord(delta.image().configs(), configs)) {
             afterDefaults.run();
         }
     }
@@ -98,5 +103,12 @@ final class StoredValuesPublisher implements MetadataPublisher {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Whether the record of plugins has changed, and no setting. */
+    private boolean isOnlyRecord(ConfigurationsImage before, ConfigurationsImage after) {
+        Map<String, String> was = before.configMapForResource(cluster);
+        Map<String, String> is = after.configMapForResource(cluster);
+        return !was.equals(is) && RecordKeys.leftOut(was).equals(RecordKeys.leftOut(is));
     }
 }

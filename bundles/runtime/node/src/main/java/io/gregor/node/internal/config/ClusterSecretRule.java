@@ -2,6 +2,7 @@ package io.gregor.node.internal.config;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.keys.GregorConfigs;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.config.types.Password;
 
@@ -25,10 +26,15 @@ public final class ClusterSecretRule {
         if (secret == null) {
             return;
         }
+        Password previous = Objects.requireNonNullElse(
+                start.values().getPassword(GregorConfigs.PREVIOUS_CLUSTER_SECRET_CONFIG), secret);
         for (String key : dynamicKeys) {
             String value = resolved.values().getOrDefault(key, "");
             if (resolved.providedKeys().contains(key)
-                    && (value.contains(secret.value()) || value.contains(KEY) || ProviderResolver.areIn(value))) {
+                    && (value.contains(secret.value())
+                            || value.contains(previous.value())
+                            || value.contains(KEY)
+                            || ProviderResolver.areIn(value))) {
                 throw resolved.refusal(
                         key, "", "must not resolve to " + KEY + " or to another variable: refer to a value of its own");
             }

@@ -33,8 +33,14 @@ public final class CfgFile {
         return name.endsWith(ENDING) && !name.startsWith(".");
     }
 
+    /** The PID that a file with such a name configures. */
+    public static String pid(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.substring(0, name.length() - ENDING.length());
+    }
+
     /** The values by key. Of a repeated key, the last one counts. */
-    static Map<String, String> read(Path file) throws RefusedChangeException, IOException {
+    public static Map<String, String> read(Path file) throws RefusedChangeException, IOException {
         if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
             throw new RefusedChangeException(
                     "it is not a regular file of at most bytes=" + MOST_BYTES,

@@ -75,6 +75,11 @@ final class CfgFolder {
         present().stream().filter(pid -> !byPid.containsKey(pid)).forEach(pid -> read(pid, stampOnDisk(pid)));
     }
 
+    void readNow(String pid) {
+        changing.remove(pid);
+        read(pid, stampOnDisk(pid));
+    }
+
     /** Reads the files that have come to rest. Returns the milliseconds until the next poll is due. */
     long poll() {
         Set<String> pids = new TreeSet<>(present());

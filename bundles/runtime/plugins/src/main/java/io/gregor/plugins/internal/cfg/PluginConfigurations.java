@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Time;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
@@ -47,6 +48,9 @@ public final class PluginConfigurations {
 
     /** The PIDs of managed services by plugin, for a next version that has not registered them yet. */
     private final Map<String, Set<String>> managed = new HashMap<>();
+
+    /** The values that a rollout tries in the place of those of the files, by PID. Empty ones stand for a deleted file. */
+    private Map<String, Optional<Map<String, String>>> tried = Map.of();
 
     /** The supplier tells whether plugins need a signature. */
     public PluginConfigurations(
@@ -103,6 +107,44 @@ public final class PluginConfigurations {
     public CfgChoice choice(PluginBundle plugin) {
         return CfgChoice.of(
                 recipients(plugin), folder.byPid(), lastGood.of(plugin.name()).values(), isSigned.getAsBoolean());
+    }
+
+    /** Reads a {@code .cfg} file that the node itself has written or renamed, without waiting for it to come to rest. */
+    public void readNow(Path file) {
+        folder.readNow(CfgFile.pid(file));
+    }
+
+    /** Sets the values that a rollout tries, by PID; an empty map ends the trial. No plugin gets them by this call. */
+    public void tryOut(Map<String, Optional<Map<String, String>>> values) {
+        tried = Map.copyOf(values);
+    }
+
+    boolean isOnTrial(String pid) {
+        return tried.containsKey(pid);
+    }
+
+    /** Whether a rollout tries values that this plugin reads. */
+    public boolean isOnTrial(@Nullable PluginBundle plugin) {
+        return !tried.isEmpty()
+                && plugin != null
+                && choice(plugin).pids().stream().anyMatch(tried::containsKey);
+    }
+
+    /** The values that an installed version gets during the trial. */
+    public CfgValues triedValues(PluginBundle plugin) throws RefusedChangeException {
+        Map<String, CfgFolder.Content> files = new TreeMap<>(folder.byPid());
+        tried.forEach((pid, values) -> values.ifPresentOrElse(
+                some -> files.put(pid, new CfgFolder.Content("", 0, some, null)), () -> files.remove(pid)));
+        CfgChoice choice = CfgChoice.of(
+                recipients(plugin), files, lastGood.of(plugin.name()).values(), isSigned.getAsBoolean());
+        for (Map.Entry<String, String> refusal : choice.refusals().entrySet()) {
+            if (isOnTrial(refusal.getKey())) {
+                throw new RefusedChangeException(
+                        "plugin=" + plugin.name() + " refuses file=" + refusal.getKey() + CfgFile.ENDING,
+                        refusal.getValue());
+            }
+        }
+        return choice.wanted();
     }
 
     /** Gregor's own bundles and plugins have none, also where an operator has built and deployed them. */

@@ -59,6 +59,7 @@ public final class UnappliedFiles {
                 rows.put(pid, row(pid, State.WAITING, unmatched(pid, read)));
             }
         });
+        rows.keySet().removeIf(configurations::isOnTrial);
         rows.replaceAll(this::reported);
         byPid = rows;
     }

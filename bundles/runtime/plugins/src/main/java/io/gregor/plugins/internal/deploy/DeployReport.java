@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.plugin.Plugins;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,9 @@ public final class DeployReport {
     private final AtomicReference<@Nullable Journal> journal;
     private final ListingLag lag;
 
+    /** By a plugin's {@link #subject}, the id of the rollout that is changing it. */
+    private final Map<String, String> rollouts = new ConcurrentHashMap<>();
+
     DeployReport(AtomicReference<@Nullable Journal> journal, ListingLag lag) {
         this.journal = journal;
         this.lag = lag;
@@ -32,6 +38,15 @@ public final class DeployReport {
     /** How far the plugin list is behind the journal. */
     public ListingLag lag() {
         return lag;
+    }
+
+    /** Notes in the journal's entries about this plugin that a rollout causes them, until {@link #endRollout}. */
+    public void beginRollout(String rollout, String name) {
+        rollouts.put(subject(name), rollout);
+    }
+
+    public void endRollout(String rollout) {
+        rollouts.values().removeIf(rollout::equals);
     }
 
     public void journal(Journal there) {
@@ -143,7 +158,13 @@ public final class DeployReport {
         lag.begin();
         Journal there = journal.get();
         if (there != null) {
-            there.add(who, source, before, after, state, result);
+            Map<String, String> notes = Stream.concat(before.keySet().stream(), after.keySet().stream())
+                    .flatMap(subject -> Stream.ofNullable(rollouts.get(subject)))
+                    .filter(rollout -> !rollout.isEmpty())
+                    .findFirst()
+                    .map(rollout -> Map.of(EntryContext.ROLLOUT, rollout))
+                    .orElse(Map.of());
+            there.add(who, source, before, after, state, result, notes);
         }
     }
 

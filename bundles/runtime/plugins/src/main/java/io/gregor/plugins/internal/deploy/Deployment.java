@@ -1,17 +1,14 @@
 package io.gregor.plugins.internal.deploy;
 
-import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.resident.plugins.PluginsState.Snapshot;
 import io.gregor.plugins.internal.jar.JarIntake;
-import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import io.gregor.plugins.internal.switching.StepTimes;
-import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,24 +44,28 @@ public final class Deployment {
     private final FileArrivals arrivals;
     private final EarlyImporters earlyImporters;
     private final KeptJars kept;
-    private final PendingRemovals removals = new PendingRemovals(this, byName);
+    private final ServingOrder order;
+    private final DeployWriter writer;
+    private final PendingRemovals removals;
     private final Libraries libraries;
     private final StandIns standIns;
     private final Reconfigurer reconfigurer;
-    private boolean isStarted;
-    private long lastDrop;
+    private volatile boolean isStarted;
 
     public Deployment(BundleContext context, Path directory, DeployerParts parts, BooleanSupplier isNodeReady) {
         this.directory = directory;
         this.kept = new KeptJars(directory, parts.state().work().kept());
         this.parts = parts;
-        this.arrivals = new FileArrivals(parts, new Arrived());
+        this.order = new ServingOrder(directory.resolveSibling("serving.json"));
+        this.arrivals = new FileArrivals(parts, order, new Arrived());
         this.earlyImporters = new EarlyImporters(byName.values(), arrivals::changed);
         this.stock = new StockBundles(context);
         this.libraries = new Libraries(context, directory, parts, this::shown);
         this.standIns = new StandIns(directory, parts);
         this.selector = new VersionSelector(parts, libraries, standIns, isNodeReady, this::codeWith);
         this.reconfigurer = new Reconfigurer(this, byName, selector, isNodeReady);
+        this.removals = new PendingRemovals(this, byName, selector);
+        this.writer = new DeployWriter(this, directory, byName, selector, arrivals, kept, order);
     }
 
     /** Goes on from where a deployer has stopped, in place of all that this one knows. Touches no bundle. */
@@ -78,7 +78,7 @@ public final class Deployment {
                 .restore(Stream.concat(shown().stream(), libraries.shown().stream())
                         .toList());
         libraries.offerToCompiler(byName.values());
-        lastDrop = left.lastDropNs();
+        order.load();
         isStarted = left.isStarted();
         if (isStarted) {
             selector.start();
@@ -87,8 +87,7 @@ public final class Deployment {
 
     /** What the next deployer needs. */
     public Snapshot snapshot() {
-        return new Snapshot(
-                isStarted, new VersionSnapshots(byName, parts.drainer()).take(), arrivals.snapshot(), lastDrop);
+        return new Snapshot(isStarted, new VersionSnapshots(byName, parts.drainer()).take(), arrivals.snapshot());
     }
 
     /** Answers the commands that still wait, and ends the compiler, because the deployer stops. */
@@ -115,7 +114,7 @@ public final class Deployment {
         arrivals.deleted(file);
     }
 
-    private void take(Path file, JarIntake.CheckedJar taken, StepTimes times)
+    private void take(Path file, JarIntake.CheckedJar taken, long place, StepTimes times)
             throws RefusedChangeException, IOException {
         String name = taken.manifest().symbolicName();
         PluginVersions all;
@@ -125,10 +124,8 @@ public final class Deployment {
             taken.delete();
             throw why;
         }
-        lastDrop = Math.max(lastDrop, taken.changedNs());
-        long order = all.of(file).stream().mapToLong(PluginBundle::dropOrder).reduce(taken.changedNs(), Math::max);
         PluginBundle plugin =
-                PluginBundle.ofJar(taken.manifest(), file, order, parts.time().milliseconds());
+                PluginBundle.ofJar(taken.manifest(), file, place, parts.time().milliseconds());
         plugin.times(times);
         if (!isStarted) {
             plugin.markPresentAtStartup();
@@ -148,7 +145,7 @@ public final class Deployment {
      * Gives the plugins that did not resolve another attempt, because a bundle has come. All are installed before any starts,
      * since they may need each other.
      */
-    private void reconcileWithUnresolved(PluginVersions arrived) {
+    void reconcileWithUnresolved(PluginVersions arrived) {
         List<PluginVersions> others =
                 byName.values().stream().filter(all -> all != arrived).toList();
         others.forEach(selector::reinstallUnresolved);
@@ -162,7 +159,7 @@ public final class Deployment {
     }
 
     /** Returns the versions of a name, and creates the entry if necessary. {@link #poll} discards empty entries. */
-    private PluginVersions versionsOf(String name) throws RefusedChangeException {
+    PluginVersions versionsOf(String name) throws RefusedChangeException {
         PluginVersions known = byName.get(name);
         if (known == null) {
             Optional<Bundle> own = stock.find(name);
@@ -184,43 +181,20 @@ public final class Deployment {
         }
     }
 
-    /**
-     * Makes a plugin on trial the live version of its name, and copies its jar into {@code deploy/} for the next start.
-     *
-     * @param content the checked copy of its jar
-     * @throws RefusedChangeException if the jar cannot be put into {@code deploy/}; the trial then continues
-     */
-    public void keep(PluginBundle onTrial, Path content) throws RefusedChangeException, IOException {
-        Path file = placeOf(onTrial.name(), onTrial.file());
-        PluginVersions all = versionsOf(onTrial.name());
-        PreparedChange classes = selector.prepareClasses(all, onTrial);
-        try {
-            kept.put(content, file);
-        } catch (IOException fault) {
-            classes.undo();
-            throw fault;
-        }
-        var unused = classes.commit();
-        lastDrop = Math.max(
-                lastDrop + 1, TimeUnit.MILLISECONDS.toNanos(parts.time().milliseconds()));
-        arrivals.forget(file);
-        selector.keep(all, onTrial.keptAs(file, lastDrop));
-        reconcileWithUnresolved(all);
+    /** Whether a version of this name has started, and serves once it is ready. */
+    public boolean hasCandidate(String name) {
+        PluginVersions known = byName.get(name);
+        return known != null && known.candidate() != null;
     }
 
-    /** Returns where {@link #keep} puts the jar of this plugin, or refuses as it does. */
-    public Path placeOf(String name, Path jar) throws RefusedChangeException, IOException {
-        parts.intake().checkDirectory(PluginFolder.createDeploy(directory));
-        Path file = directory.resolve(DeployFolder.copyName(jar));
-        for (PluginVersions others : byName.values()) {
-            if (!others.name().equals(name) && !others.of(file).isEmpty()) {
-                throw new RefusedChangeException(
-                        "another plugin has the same file name in deploy/: file=" + file.getFileName() + " plugin="
-                                + others.name(),
-                        "give the jar another name and try it again");
-            }
-        }
-        return file;
+    /** What holds this version: its file, the bundle of its source file, or the copy of an overwritten jar. */
+    public Path contentOf(PluginBundle version) {
+        return standIns.contentOf(version);
+    }
+
+    /** Whether the node's start has found this version again after it was gone. */
+    public boolean hasReturned(PluginBundle version) {
+        return order.hasReturned(version.file());
     }
 
     /** The serving version of a name; null if there is none. */
@@ -249,7 +223,7 @@ public final class Deployment {
         selector.renew(Objects.requireNonNull(byName.get(next.name())), next);
     }
 
-    /** Whether {@link #start} was called. */
+    /** Whether {@link #start} was called. Any thread. */
     public boolean isStarted() {
         return isStarted;
     }
@@ -260,6 +234,7 @@ public final class Deployment {
             return; // the report is about what had this name before
         }
         arrivals.forget(file);
+        order.deleted(file);
         removeOtherNames(file, "");
         parts.intake().sources().forget(file);
     }
@@ -290,6 +265,8 @@ public final class Deployment {
         libraries.offerToCompiler(byName.values());
         arrivals.start();
         byName.values().forEach(selector::poll);
+        order.tidy(directory);
+        byName.values().forEach(all -> FileTimes.align(all, parts.intake().sources()));
     }
 
     /** Whether there are no jars, not even refused ones. */
@@ -334,8 +311,8 @@ public final class Deployment {
     }
 
     /** Removes the plugin with this symbolic name or file name, and renames its jar to {@code *.removed}. */
-    public void remove(String name, String who, CompletableFuture<Outcome> outcome) {
-        removals.begin(name, who, outcome);
+    public void remove(String name, String who, boolean isForced, CompletableFuture<Outcome> outcome) {
+        removals.begin(name, who, isForced, outcome);
     }
 
     /** All plugins, without the bundles of the distribution. */
@@ -359,6 +336,10 @@ public final class Deployment {
                 .toList();
     }
 
+    public DeployWriter writer() {
+        return writer;
+    }
+
     public Libraries libraries() {
         return libraries;
     }
@@ -374,9 +355,9 @@ public final class Deployment {
 
     private final class Arrived implements FileArrivals.Versions {
         @Override
-        public void accept(Path file, JarIntake.CheckedJar taken, StepTimes times)
+        public void accept(Path file, JarIntake.CheckedJar taken, long place, StepTimes times)
                 throws RefusedChangeException, IOException {
-            take(file, taken, times);
+            take(file, taken, place, times);
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import io.gregor.plugins.internal.switching.StepTimes;
 import io.gregor.shared.properties.DeployFolder;
+import io.gregor.shared.properties.PluginFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +33,23 @@ final class FileArrivals {
     private static final long RECHECK_MS = 1_000;
 
     private final DeployerParts parts;
+    private final ServingOrder order;
     private final Versions versions;
     private final RefusedJars refused;
     private final SettlingFolders settling = new SettlingFolders();
     private final PendingSources sources;
     private final SourceStamps stamps = new SourceStamps();
 
+    /** Gives the checked content of a file its place in the order. */
+    private interface Placing {
+        long order(Path file, String digest, long changedNs) throws IOException;
+    }
+
     /** Takes what becomes of each file. */
     interface Versions {
         /** The file has a new version. Takes over the copy. */
-        void accept(Path file, JarIntake.CheckedJar taken, StepTimes times) throws RefusedChangeException, IOException;
+        void accept(Path file, JarIntake.CheckedJar taken, long order, StepTimes times)
+                throws RefusedChangeException, IOException;
 
         /** The file has content that cannot be used. */
         void overwritten(Path file);
@@ -50,7 +58,8 @@ final class FileArrivals {
         void gone(Path file);
     }
 
-    FileArrivals(DeployerParts parts, Versions versions) {
+    FileArrivals(DeployerParts parts, ServingOrder order, Versions versions) {
+        this.order = order;
         this.parts = parts;
         this.versions = versions;
         refused = new RefusedJars(parts.intake());
@@ -80,13 +89,13 @@ final class FileArrivals {
     void found(Path file) {
         Optional<Path> lastGood = parts.intake().earlierVersion(file);
         if (lastGood.isPresent()) {
-            check(file, lastGood.get());
+            check(file, lastGood.get(), (source, digest, changedNs) -> order.ofEarlier(source, changedNs));
             sources.add(file);
         } else if (DeployFolder.isSource(file)
                 && parts.intake().sources().lastGood(file).isEmpty()) {
             sources.add(file);
         } else {
-            check(file, file);
+            check(file, file, order::found);
         }
     }
 
@@ -118,7 +127,7 @@ final class FileArrivals {
                 .sorted()
                 .toList()) {
             sources.remove(file);
-            check(file, file);
+            check(file, file, order::found);
         }
     }
 
@@ -130,7 +139,7 @@ final class FileArrivals {
         } else if (Files.isDirectory(file)) {
             settling.add(file, parts.time().nanoseconds());
         } else {
-            check(file, file);
+            check(file);
         }
     }
 
@@ -167,9 +176,9 @@ final class FileArrivals {
                 "it is incomplete: its directory or one of its entries cannot be read",
                 "copy it again under a temporary name, then rename it");
         refused.expireIncomplete(parts.time().hiResClockMs()).forEach(file -> refuse(file, incomplete));
-        settling.settled(parts.time().nanoseconds()).forEach(folder -> check(folder, folder));
+        settling.settled(parts.time().nanoseconds()).forEach(this::check);
         if (isStarted) {
-            sources.poll(file -> check(file, file), versions::gone);
+            sources.poll(this::check, versions::gone);
         }
         if (!sources.isEmpty()) {
             return COMPILING_MS;
@@ -179,7 +188,17 @@ final class FileArrivals {
         return !settling.isEmpty() ? SETTLING_MS : isWatching ? RECHECK_MS : ReplacedPluginDrainer.NEVER;
     }
 
-    private void check(Path file, Path content) {
+    /** Takes a jar or folder that the node itself has written, and that is therefore complete. */
+    void written(Path file) {
+        forget(file);
+        check(file, file, (own, digest, changedNs) -> order.written(own));
+    }
+
+    private void check(Path file) {
+        check(file, file, order::reported);
+    }
+
+    private void check(Path file, Path content, Placing placing) {
         long beganNs = parts.time().nanoseconds();
         stamps.note(file);
         try {
@@ -192,7 +211,9 @@ final class FileArrivals {
             StepTimes times = new StepTimes(beganNs);
             times.done("check", parts.time().nanoseconds());
             refused.remove(file);
-            versions.accept(file, parts.shipped().inPlaceOf(file, taken.get()), times);
+            long place = placing.order(
+                    file, PluginFiles.identity(taken.get().copy()), taken.get().changedNs());
+            versions.accept(file, parts.shipped().inPlaceOf(file, taken.get()), place, times);
         } catch (RefusedChangeException why) {
             refuse(file, why);
         } catch (IOException fault) {

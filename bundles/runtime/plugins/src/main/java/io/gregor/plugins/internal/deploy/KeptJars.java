@@ -86,7 +86,8 @@ final class KeptJars {
         return false;
     }
 
-    private static FileTime changed(Path file) throws IOException {
+    /** When the jar, or anything in the folder, was last created, changed or renamed. */
+    static FileTime changed(Path file) throws IOException {
         List<FileTime> times = new ArrayList<>();
         for (Path one : PluginFiles.content(file)) {
             times.add((FileTime) Files.getAttribute(one, "unix:ctime"));

@@ -1,7 +1,6 @@
 package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.Plugins.State;
-import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.jar.RetainedJars;
@@ -26,6 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.hooks.resolver.ResolverHookFactory;
@@ -48,6 +48,7 @@ public final class Libraries {
     private final Path importsFile;
     private FormerImports former = FormerImports.NONE;
     private boolean isStored = true;
+    private List<Bundle> superseded = List.of();
 
     /** Holds until the first poll, so for all plugins of a start. */
     private boolean isStarting;
@@ -76,7 +77,7 @@ public final class Libraries {
     }
 
     /** Like {@link #provideFor}, for a copy of a serving plugin, which keeps its libraries as at a start. */
-    void provideForCopy(PluginBundle copy) {
+    public void provideForCopy(PluginBundle copy) {
         resolveAsBefore(copy.bundle());
         provideFor(copy);
     }
@@ -256,23 +257,45 @@ public final class Libraries {
                         .toList());
     }
 
-    /** Refuses a jar whose imports this node cannot meet. It runs none of the jar's code, and takes over the copy. */
-    public void checkImports(Path file, JarIntake.CheckedJar taken) throws RefusedChangeException, IOException {
-        PluginBundle probe =
-                PluginBundle.ofJar(taken.manifest(), file, 0, parts.time().milliseconds());
+    /** Refuses jars whose imports neither this node nor they themselves can meet. It runs none of their code. */
+    public void checkImports(List<Path> jars) throws RefusedChangeException, IOException {
+        List<PluginBundle> probes = new ArrayList<>();
         try {
-            if (!taken.manifest().isPlain()
-                    && BundleManifest.headers(taken.copy()).getValue(Constants.IMPORT_PACKAGE) != null) {
-                parts.installer().install(probe, taken);
+            for (Path jar : jars) {
+                JarIntake.CheckedJar taken =
+                        parts.shipped().inPlaceOf(jar, parts.intake().takeComplete(jar));
+                if (taken.manifest().isPlain()) {
+                    taken.delete();
+                } else {
+                    probes.add(PluginBundle.ofJar(
+                            taken.manifest(), jar, 0, parts.time().milliseconds()));
+                    parts.installer().install(probes.get(probes.size() - 1), taken);
+                }
+            }
+            for (PluginBundle probe : probes) {
                 resolve(probe);
                 if (!wiring().resolveBundles(List.of(Objects.requireNonNull(probe.bundle())))) {
                     throw parts.installer().unresolved(probe);
                 }
             }
         } finally {
-            taken.delete();
-            parts.installer().uninstall(probe);
+            probes.stream().flatMap(probe -> Stream.ofNullable(probe.bundle())).forEach(this::uninstallProbe);
         }
+    }
+
+    /** A probe has never started, and is not retained for another probe that imports from it. */
+    private void uninstallProbe(Bundle probe) {
+        try {
+            probe.uninstall();
+        } catch (BundleException fault) {
+            LOGGER.warn("bundle did not stop cleanly: plugin={} reason={}", probe, fault.toString());
+        }
+    }
+
+    /** Has plugins prefer other libraries to these serving ones, which a rollout is about to replace. An empty list ends that. */
+    public void supersede(List<PluginBundle> serving) {
+        superseded =
+                serving.stream().flatMap(one -> Stream.ofNullable(one.bundle())).toList();
     }
 
     /** Gives each retained version that is behind its dependents as the reason. Returns the others, which have no file. */
@@ -319,7 +342,9 @@ public final class Libraries {
     /** A version that still drains is retained as soon as a plugin imports from it. */
     private List<Bundle> outgoing() {
         Stream<Bundle> draining = parts.drainer().draining().stream().flatMap(one -> Stream.ofNullable(one.bundle()));
-        return Stream.concat(retained().stream(), draining).toList();
+        return Stream.of(retained().stream(), draining, superseded.stream())
+                .flatMap(some -> some)
+                .toList();
     }
 
     private List<Bundle> retained() {

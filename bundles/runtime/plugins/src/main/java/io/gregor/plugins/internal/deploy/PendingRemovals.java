@@ -4,6 +4,9 @@ import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.cfg.CfgFile;
 import io.gregor.plugins.internal.jar.PluginFolder;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.BundleReadiness;
+import io.gregor.plugins.internal.switching.BundleSwitch;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class PendingRemovals {
     private final List<Removal> all = new ArrayList<>();
     private final Deployment deployment;
+    private final VersionSelector selector;
     private final Map<String, PluginVersions> byName;
 
-    PendingRemovals(Deployment deployment, Map<String, PluginVersions> byName) {
+    PendingRemovals(Deployment deployment, Map<String, PluginVersions> byName, VersionSelector selector) {
+        this.selector = selector;
         this.deployment = deployment;
         this.byName = byName;
     }
@@ -33,17 +39,31 @@ final class PendingRemovals {
      * Renames the file of the plugin with this symbolic name or file name, and takes its versions out. What an earlier
      * removal has left stays, because it may be an operator's only copy.
      */
-    void begin(String name, String who, CompletableFuture<Outcome> outcome) {
+    void begin(String name, String who, boolean isForced, CompletableFuture<Outcome> outcome) {
         PluginBundle plugin = find(name).orElse(null);
         if (plugin == null) {
             outcome.complete(new Outcome(false, notFound(name)));
             return;
         }
         Path file = plugin.file();
+        Optional<PluginBundle> fallback = isForced ? Optional.empty() : fallback(plugin);
         try {
+            if (fallback.isPresent()) {
+                stage(fallback.get());
+            }
             Path first = file.resolveSibling(file.getFileName() + ".removed");
             Files.move(file, Files.exists(first, LinkOption.NOFOLLOW_LINKS) ? PluginFolder.removedName(file) : first);
+        } catch (RefusedChangeException why) {
+            outcome.complete(new Outcome(
+                    false,
+                    "nothing was removed, because the previous version does not start: plugin=" + fallback.orElseThrow()
+                            + " reason=" + why.reason()
+                            + "; put back what that version needs, such as its .cfg file, or remove it first with plugin:remove "
+                            + fallback.orElseThrow().file().getFileName() + "; --force removes plugin=" + plugin
+                            + " anyway"));
+            return;
         } catch (IOException fault) {
+            fallback.ifPresent(deployment.parts().bundleSwitch()::discard);
             outcome.complete(
                     new Outcome(false, "jar cannot be renamed: " + fault + "; check the permissions of its directory"));
             return;
@@ -59,6 +79,43 @@ final class PendingRemovals {
         }
         deployment.gone(file);
         all.add(new Removal(leaving, byName.get(plugin.name()), stays, outcome));
+    }
+
+    /** The version that would take over if the file of this one were removed. */
+    private Optional<PluginBundle> fallback(PluginBundle plugin) {
+        PluginVersions versions = byName.get(plugin.name());
+        PluginBundle serving = versions == null ? null : versions.serving();
+        if (versions == null
+                || serving == null
+                || !serving.file().equals(plugin.file())
+                || serving.state() != State.LIVE
+                || versions.candidate() != null) {
+            return Optional.empty();
+        }
+        return versions.behind(serving)
+                .filter(one -> !one.file().equals(plugin.file()))
+                .findFirst()
+                .filter(one -> !one.isStock());
+    }
+
+    /** Starts a version, and waits until it is ready. It takes over when the serving one goes. If it fails, it stays behind. */
+    private void stage(PluginBundle fallback) throws RefusedChangeException {
+        PluginVersions versions = Objects.requireNonNull(byName.get(fallback.name()));
+        BundleSwitch bundleSwitch = deployment.parts().bundleSwitch();
+        if (fallback.bundle() == null && !selector.install(versions, fallback)) {
+            throw new RefusedChangeException(fallback.reason(), "see plugin:list");
+        }
+        try {
+            deployment.libraries().provideFor(fallback);
+            bundleSwitch.stage(fallback);
+            BundleReadiness readiness = bundleSwitch.await(fallback, bundleSwitch.excusedBy(versions.serving()));
+            if (!readiness.isReady()) {
+                throw new RefusedChangeException(readiness.reason(), readiness.advice());
+            }
+        } catch (RefusedChangeException why) {
+            bundleSwitch.discard(fallback);
+            throw why;
+        }
     }
 
     private Optional<PluginBundle> find(String name) {

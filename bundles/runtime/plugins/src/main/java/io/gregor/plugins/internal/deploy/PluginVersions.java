@@ -110,10 +110,13 @@ final class PluginVersions {
 
     /** Forgets all versions of a deleted file. */
     void remove(Path file) {
-        for (PluginBundle previous : of(file)) {
-            previous.fileGone();
-            inOrder.remove(previous);
-        }
+        of(file).forEach(this::remove);
+    }
+
+    /** Forgets a version that is not to serve again. */
+    void remove(PluginBundle version) {
+        version.fileGone();
+        inOrder.remove(version);
     }
 
     /** The version that should serve: the first that is neither parked nor known to be broken. The serving one yields to one that is retried. */

@@ -16,6 +16,7 @@ import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 
 /**
@@ -31,7 +33,6 @@ import org.osgi.framework.Bundle;
  * starts with them, and replaces the first as a new version does. Owned by the deployer thread.
  */
 public final class Reconfigurer {
-    private static final long SOON_MS = 20;
 
     private final Deployment deployment;
     private final Map<String, PluginVersions> byName;
@@ -73,7 +74,8 @@ public final class Reconfigurer {
         }
         long nextMs = configurations.poll(plugins(onTrial));
         for (PluginVersions all : List.copyOf(byName.values())) {
-            if (onTrial.stream().noneMatch(one -> one.name().equals(all.name()))) {
+            if (onTrial.stream().noneMatch(one -> one.name().equals(all.name()))
+                    && !configurations.isOnTrial(all.serving())) {
                 boolean isRetried = retry(all);
                 nextMs = follow(all) || isRetried ? 0 : nextMs;
             }
@@ -183,17 +185,34 @@ public final class Reconfigurer {
     /** Returns the version that serves with the values. */
     private PluginBundle apply(PluginVersions all, CfgValues values, Demand demand) throws RefusedChangeException {
         PluginBundle serving = Objects.requireNonNull(all.serving());
-        boolean isReplaceable = Imports.dependents(bundle(serving)).isEmpty()
-                && OfferedService.of(bundle(serving)).stream()
-                        .flatMap(one -> one.types().stream())
-                        .anyMatch(OfferedService::isForNode);
-        if (isReplaceable) {
+        if (isReplaceable(serving)) {
             serving = replace(all, serving, values, demand);
         } else {
             restart(serving, values, demand);
         }
         keep(serving);
         return serving;
+    }
+
+    /** Whether a second copy of a plugin can start with new values beside the first. */
+    public static boolean isReplaceable(PluginBundle serving) {
+        return Imports.dependents(bundle(serving)).isEmpty()
+                && OfferedService.of(bundle(serving)).stream()
+                        .flatMap(one -> one.types().stream())
+                        .anyMatch(OfferedService::isForNode);
+    }
+
+    /** The serving plugins that read one of these PIDs. */
+    public List<PluginBundle> readers(Set<String> pids) {
+        return byName.values().stream()
+                .flatMap(all -> Stream.ofNullable(all.serving()))
+                .filter(one -> !Collections.disjoint(configurations.choice(one).pids(), pids))
+                .toList();
+    }
+
+    /** Starts a plugin that is not {@link #isReplaceable} anew with these values, and stores nothing. It keeps its values if it refuses those. */
+    public void restart(PluginBundle serving, CfgValues values) throws RefusedChangeException {
+        restart(serving, values, asGoodAs(serving));
     }
 
     private PluginBundle replace(PluginVersions all, PluginBundle serving, CfgValues values, Demand demand)
@@ -209,12 +228,18 @@ public final class Reconfigurer {
             parts.bundleSwitch().discard(copy);
             throw why;
         }
+        swap(all, copy);
+        return copy;
+    }
+
+    /** Lets a copy of the serving version, which is ready, serve in its place. */
+    void swap(PluginVersions all, PluginBundle copy) {
+        PluginBundle serving = Objects.requireNonNull(all.serving());
         parts.bundleSwitch().keep(copy, serving);
         all.replaceServing(copy);
         copy.become(serving.state(), serving.reason(), parts.time().milliseconds());
         copy.served();
         serving.become(State.LEAVING, "", parts.time().milliseconds());
-        return copy;
     }
 
     private PluginBundle installCopy(PluginBundle serving) throws RefusedChangeException {
@@ -268,15 +293,10 @@ public final class Reconfigurer {
 
     /** Refuses the values if a component fails with them, or if the plugin does not meet the demand. */
     private void check(PluginBundle started, PluginBundle serving, Demand demand) throws RefusedChangeException {
-        BundleReadiness readiness = parts.bundleSwitch().check(started, demand.excused(), true);
         // Only a copy can take its time, because the first one serves meanwhile.
-        while (!readiness.isReady()
-                && started != serving
-                && serving.state() == State.LIVE
-                && !Thread.currentThread().isInterrupted()) {
-            parts.time().sleep(SOON_MS);
-            readiness = parts.bundleSwitch().check(started, demand.excused(), true);
-        }
+        BundleReadiness readiness = started != serving && serving.state() == State.LIVE
+                ? parts.bundleSwitch().await(started, demand.excused())
+                : parts.bundleSwitch().check(started, demand.excused(), true);
         if (demand.mustBeReady() && !readiness.isReady()) {
             throw new RefusedChangeException(readiness.reason(), readiness.advice());
         }

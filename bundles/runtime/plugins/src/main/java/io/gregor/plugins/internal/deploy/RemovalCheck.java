@@ -6,6 +6,7 @@ import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.plugins.internal.switching.Imports;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.plugins.internal.switching.PluginCalls;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.framework.Bundle;
@@ -18,22 +19,24 @@ import org.osgi.framework.ServiceReference;
 /** Asks a plugin whether it objects to its removal. Owned by the deployer thread. */
 public record RemovalCheck(PluginCalls calls) {
     /** Asks the serving one among these plugins that has this symbolic name or file name. */
-    public Outcome ask(List<PluginBundle> plugins, String name) {
+    public Outcome ask(List<PluginBundle> plugins, String name, Collection<String> together) {
         return plugins.stream()
                 .filter(one -> one.state() == State.LIVE || one.state() == State.WAITING)
                 .filter(one -> one.name().equals(name)
                         || name.equals(String.valueOf(one.file().getFileName())))
                 .flatMap(one ->
-                        objection(one).map(why -> "plugin=" + one.name() + " objects to its removal: " + why).stream())
+                        objection(one, together)
+                                .map(why -> "plugin=" + one.name() + " objects to its removal: " + why)
+                                .stream())
                 .findFirst()
                 .map(text -> new Outcome(false, text))
                 .orElse(new Outcome(true, ""));
     }
 
-    private Optional<String> objection(PluginBundle plugin) {
+    private Optional<String> objection(PluginBundle plugin, Collection<String> together) {
         Bundle bundle = plugin.bundle();
         String dependents = Imports.dependents(bundle);
-        if (!dependents.isEmpty()) {
+        if (!dependents.isEmpty() && !together.containsAll(List.of(dependents.split(",", -1)))) {
             return Optional.of("plugins=" + dependents + " import it, so replace or remove those first");
         }
         BundleContext context = bundle == null ? null : bundle.getBundleContext();

@@ -162,7 +162,7 @@ final class VersionSelector {
     }
 
     /** Installs a superseded version again, from the current content of its file, or from its source file's bundle. */
-    private boolean install(PluginVersions all, PluginBundle plugin) {
+    boolean install(PluginVersions all, PluginBundle plugin) {
         try {
             JarIntake.CheckedJar taken = parts.intake()
                     .take(standIns.contentOf(plugin))

@@ -80,6 +80,11 @@ public final class CompiledSources {
         return hasNew;
     }
 
+    /** The jars that source files can import from. */
+    public List<Path> libraries() {
+        return libraries;
+    }
+
     /** Drops a bundle that has never been live, so that its source is compiled again. */
     public void dropNext(Path source) {
         try {

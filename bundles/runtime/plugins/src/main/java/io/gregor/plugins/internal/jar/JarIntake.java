@@ -132,7 +132,7 @@ public final class JarIntake {
         if (DeployFolder.isSource(file)) {
             SourceFile source = readSource(file);
             sources.copyBundle(source, copy);
-            if (sources.isLastGood(source)) { // saving the same text must not overtake a later rollout
+            if (sources.isLastGood(source)) { // as release 0.4 has ordered it
                 changedNs = changedNs(sources.lastGood(file).orElse(file));
             }
         } else {

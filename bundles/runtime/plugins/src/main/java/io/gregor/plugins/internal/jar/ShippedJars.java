@@ -116,6 +116,11 @@ public final class ShippedJars {
         return known.has(taken.copy());
     }
 
+    /** Whether this node has met the jar as one that has come with some release. */
+    public boolean isKnown(Path jar) throws IOException {
+        return Files.isRegularFile(jar) && known.has(jar);
+    }
+
     /** Notes that a jar has come with some release. A full disk must not keep the plugin from serving. */
     public void remember(Path jar) {
         try {

@@ -43,6 +43,8 @@ public final class BundleSwitch {
     /** How long a started bundle may wait for the services that its components reference. */
     public static final long READY_LIMIT_MS = 10_000;
 
+    private static final long SOON_MS = 20;
+
     private final Starter starter;
     private final ReadinessCheck readinessCheck;
     private final RoleServingStates states;
@@ -102,6 +104,17 @@ public final class BundleSwitch {
         BundleReadiness readiness = readinessCheck.check(Objects.requireNonNull(next.bundle()), excused);
         if (readiness.kind() == BundleReadiness.Kind.FAILED || (!readiness.isReady() && isTooLate(next, isTimed))) {
             throw new RefusedChangeException(readiness.reason(), readiness.advice());
+        }
+        return readiness;
+    }
+
+    /** Repeats {@link #check} while the bundle waits for a service. That blocks the deployer, so another version must serve meanwhile. */
+    public BundleReadiness await(PluginBundle next, Set<String> excused) throws RefusedChangeException {
+        BundleReadiness readiness = check(next, excused, true);
+        while (readiness.kind() == BundleReadiness.Kind.WAITING
+                && !Thread.currentThread().isInterrupted()) {
+            time.sleep(SOON_MS);
+            readiness = check(next, excused, true);
         }
         return readiness;
     }

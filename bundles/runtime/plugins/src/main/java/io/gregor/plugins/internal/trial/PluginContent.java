@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.plugins.internal.cfg.CfgFile;
 import io.gregor.plugins.internal.jar.BundleManifest;
 import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.PluginFolder;
@@ -16,12 +17,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A jar or folder as the content of a {@link Change}. A jar is in the key {@code jar}, and each file of a folder in its
+ * A jar, a folder, a {@code .cfg} file or a removal as the content of a {@link Change}. A jar is in the key {@code jar}, a {@link SaltedCfg} in {@code cfg}, and each file of a folder in its
  * path with a leading slash, as Base64. Immutable.
  */
 final class PluginContent {
     private static final String FILE = "file";
     private static final String JAR = "jar";
+    private static final String CFG = "cfg";
+    private static final String SALT = "salt";
     private static final String SHIPPED = "shipped";
     private static final long MAX_BYTES = 32L << 20;
 
@@ -52,6 +55,38 @@ final class PluginContent {
         return new Change(RolloutKind.PLUGIN, name + " " + taken.manifest().version(), content);
     }
 
+    /** Packs a {@code .cfg} file of this name. Its digest is that of the file which {@link #unpack} writes. */
+    static Change pack(String name, SaltedCfg cfg) {
+        return new Change(
+                RolloutKind.PLUGIN,
+                name,
+                Map.of(
+                        FILE,
+                        name,
+                        Change.SUBJECT,
+                        name,
+                        Change.DIGEST,
+                        PluginFiles.digest(cfg.bytes()),
+                        SALT,
+                        cfg.salt(),
+                        CFG,
+                        Base64.getEncoder().encodeToString(cfg.bytes())));
+    }
+
+    /** The removal of all versions of a plugin, or of a {@code .cfg} file. */
+    static Change removal(String subject) {
+        Change change = new Change(
+                RolloutKind.PLUGIN,
+                "removal of " + subject,
+                Map.of(Change.SUBJECT, subject, Change.DIGEST, RolloutKind.REMOVAL));
+        return CfgFile.isName(subject) ? change.with(SALT, SaltedCfg.newSalt()) : change;
+    }
+
+    /** For the change of a {@code .cfg} file, the salt with which every node keeps the file that it replaces. */
+    static String salt(Change change) {
+        return change.value(SALT);
+    }
+
     /** Marks a jar that has come with some release, which the receiver may not know. */
     static Change asShipped(Change change, BundleManifest running) {
         Map<String, String> content = new HashMap<>(change.content());
@@ -63,9 +98,14 @@ final class PluginContent {
         return change.content().containsKey(SHIPPED);
     }
 
-    /** Writes the jar or folder into an empty directory, and returns it. */
+    /** Writes the jar, the folder or the salted file into an empty directory, and returns it. */
     static Path unpack(Change change, Path directory) throws RefusedChangeException, IOException {
         String name = change.content().getOrDefault(FILE, "");
+        if (change.content().containsKey(CFG)) {
+            PluginFolder.write(
+                    directory.resolve(cfgName(name)), Base64.getDecoder().decode(change.value(CFG)));
+            return directory.resolve(name);
+        }
         boolean isJar = change.content().containsKey(JAR);
         if (!name.matches("[^./][^/]*") || !(isJar ? name.endsWith(".jar") : DeployFolder.isPluginFolder(name))) {
             throw new RefusedChangeException(
@@ -83,5 +123,13 @@ final class PluginContent {
             }
         }
         return directory.resolve(name);
+    }
+
+    /** Returns the name of a {@code .cfg} file, unless it would lead out of its folder. */
+    static String cfgName(String name) throws RefusedChangeException {
+        if (!CfgFile.isName(name) || name.contains("/")) {
+            throw new RefusedChangeException("file=" + name + " would not be read", "name it PID.cfg");
+        }
+        return name;
     }
 }

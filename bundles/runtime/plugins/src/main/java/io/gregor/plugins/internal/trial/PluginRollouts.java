@@ -1,66 +1,53 @@
 package io.gregor.plugins.internal.trial;
 
-import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.rollout.Candidate;
 import io.gregor.internal.rollout.Change;
+import io.gregor.internal.rollout.LocalPlugins;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
-import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
-import io.gregor.plugins.internal.jar.ShippedJars;
-import io.gregor.plugins.internal.switching.OfferedService;
 import io.gregor.plugins.internal.switching.PluginBundle;
-import io.gregor.shared.properties.PluginFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
-import org.osgi.framework.Bundle;
+import java.util.stream.Stream;
 
 /**
- * Plugins as a kind of rollout: a trial on all connections of a node. Each node puts what it receives through its
- * own checks. Shared: any thread; the work runs on the deployer thread.
+ * Plugins as a kind of rollout: a trial on all connections of a node. Each node puts what it receives through its own checks.
+ * Shared: any thread; the work runs on the deployer thread.
  */
 public final class PluginRollouts implements RolloutKind {
-
-    private static final long STEP_LIMIT_S = 60;
     private static final int ALL_CONNECTIONS = 100;
 
     private final Deployment deployment;
     private final Trials trials;
-    private final ShippedJars shipped;
-    private final DeployerQueue deployer;
+    private final DeployerCalls deployer;
     private final Path copies;
-    private final RolledOutPlugins rolledOut;
     private final RolloutUndo undo;
+    private final ChangeReader reader;
+    private final RecordedPlugins recorded;
 
-    private interface Step<T> {
-        T run() throws RefusedChangeException, IOException;
-    }
-
-    /** Keeps received jars below {@code copies}, and those that an undo may need below {@code history}. */
-    public PluginRollouts(Deployment deployment, Trials trials, DeployerQueue deployer, Path copies, Path history) {
-        this.rolledOut = new RolledOutPlugins(history);
-        this.undo = new RolloutUndo(deployment, rolledOut, new ReplacedPlugins(history));
+    /** Keeps received files below {@code copies}, and those that an undo or another broker may need below {@code history}. */
+    public PluginRollouts(Deployment deployment, Trials trials, DeployerQueue queue, Path copies, Path history) {
+        this.undo = new RolloutUndo(deployment, new RolledOutPlugins(history), new ReplacedPlugins(history));
+        this.reader = new ChangeReader(deployment, undo);
         this.deployment = deployment;
         this.trials = trials;
-        this.shipped = deployment.parts().shipped();
-        this.deployer = deployer;
+        this.deployer = new DeployerCalls(queue);
         this.copies = copies;
+        this.recorded = new RecordedPlugins(reader, trials, deployer, copies);
+    }
+
+    /** The service through which the node follows the cluster's record. */
+    public LocalPlugins local() {
+        return recorded;
     }
 
     @Override
@@ -70,220 +57,53 @@ public final class PluginRollouts implements RolloutKind {
 
     @Override
     public Change read(Map<String, String> arguments) {
-        if (arguments.containsKey(EntryContext.UNDONE_ROLLOUT)) {
-            return onDeployer(() -> readReplaced(EntryContext.NONE.with(arguments)));
-        }
-        String removed = arguments.get(REMOVAL);
-        if (removed != null) {
-            return onDeployer(() -> readRemoval(removed));
-        }
-        String undone = arguments.get(UNDO);
-        if (undone != null) {
-            return onDeployer(() -> readPrevious(undone));
-        }
-        String typed = arguments.getOrDefault(PLUGIN, "");
-        return onDeployer(() -> typed.startsWith("/") ? readJar(Path.of(typed).normalize()) : readLive(typed));
-    }
-
-    private Change readReplaced(EntryContext notes) throws RefusedChangeException, IOException {
-        Optional<Path> previous = undo.previous(notes);
-        return RolloutUndo.marked(
-                previous.isPresent() ? readJar(previous.get()) : PluginRemoval.change(notes.note(EntryContext.PLUGIN)),
-                notes);
-    }
-
-    private Change readPrevious(String name) throws RefusedChangeException, IOException {
-        return readJar(rolledOut
-                .previous(name)
-                .orElseThrow(() -> new RefusedChangeException(
-                        "this node has no version of plugin=" + name + " from the rollout before the last one",
-                        "if this broker has missed a rollout, run plugin:undo on another; take a first rollout back with plugin:remove "
-                                + name + " --cluster")));
-    }
-
-    private Change readRemoval(String name) throws RefusedChangeException {
-        return deployment.shown().stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .map(one -> PluginRemoval.change(name))
-                .orElseThrow(() -> new RefusedChangeException(
-                        "no plugin on this node: name=" + name,
-                        "give a NAME from plugin:list, on a broker that has the plugin"));
-    }
-
-    @Override
-    public Change current(String name) {
-        return onDeployer(() -> {
-            trials.checkName(name);
-            PluginBundle serving = deployment.serving(name);
-            if (serving != null && !serving.isStock()) {
-                return readJar(serving.file(), contentOf(serving));
-            }
-            if (!PluginRemoval.versions(deployment, name).isEmpty()) {
-                throw new RefusedChangeException(
-                        "plugin=" + name + " does not serve on the sending node", "see plugin:show there");
-            }
-            return PluginRemoval.change(name);
-        });
-    }
-
-    @Override
-    public void caughtUp(Change change) {
-        deployer.submit(() -> rolledOut.forgetPrevious(change.content().getOrDefault(Change.SUBJECT, "")), () -> {});
-    }
-
-    private Change readLive(String name) throws RefusedChangeException, IOException {
-        PluginBundle live = deployment.shown().stream()
-                .filter(one -> one.state() == Plugins.State.LIVE)
-                .filter(one -> one.name().equals(name) || one.file().endsWith(name))
-                .findFirst()
-                .orElseThrow(() -> new RefusedChangeException(
-                        "no live plugin: name=" + name, "give a name from plugin:list, or the absolute path of a jar"));
-        Change change = readJar(live.file(), contentOf(live));
-        if (!PluginContent.isShipped(change) && !change.title().equals(live.name() + " " + live.version())) {
-            throw new RefusedChangeException(
-                    "file=" + live.file() + " no longer holds the live version " + live.version(),
-                    "give the absolute path of a jar");
-        }
-        return change;
-    }
-
-    /** A source file may have been saved again since, or be broken. */
-    private Path contentOf(PluginBundle version) {
-        return deployment.parts().intake().sources().contentOf(version.file(), version.version());
-    }
-
-    private Change readJar(Path jar) throws RefusedChangeException, IOException {
-        return readJar(jar, jar);
-    }
-
-    private Change readJar(Path jar, Path content) throws RefusedChangeException, IOException {
-        if (!Files.isRegularFile(jar) && !Files.isDirectory(jar)) {
-            throw new RefusedChangeException("no jar: file=" + jar, "give its path on the machine of this node");
-        }
-        PluginContent.checkSize(content);
-        JarIntake.CheckedJar taken = shipped.takeForDeploy(content);
-        try {
-            Change change = PluginContent.pack(jar, taken);
-            if (!shipped.isShipped(jar, taken)) {
-                return change;
-            }
-            taken = shipped.inPlaceOf(jar, taken);
-            return PluginContent.asShipped(change, taken.manifest());
-        } finally {
-            taken.delete();
-        }
+        return deployer.call(() -> reader.read(arguments));
     }
 
     @Override
     public Candidate prepare(Change change, RolloutTerms terms) {
-        if (REMOVAL.equals(change.content().get(Change.DIGEST))) {
-            return onDeployer(() -> prepareRemoval(change, terms.who()));
-        }
-        return onDeployer(() -> {
-            Path directory = Files.createTempDirectory(Files.createDirectories(copies), "rollout");
+        return deployer.call(() -> {
+            ReceivedFiles files = ReceivedFiles.of(change, copies, deployment);
             try {
-                Path jar = PluginContent.unpack(change, directory);
-                if (PluginContent.isShipped(change)) {
-                    shipped.remember(jar);
-                }
-                return new ReceivedJar(directory, jar, change, terms);
+                return new Prepared(files, terms);
             } catch (RefusedChangeException | IOException | RuntimeException refused) {
-                Utils.delete(directory.toFile());
+                files.close();
                 throw refused;
             }
         });
     }
 
-    private Candidate prepareRemoval(Change change, String who) throws RefusedChangeException {
-        String name = change.content().getOrDefault(Change.SUBJECT, "");
-        Map<String, String> notes = new ConcurrentHashMap<>();
-        trials.checkName(name);
-        String versions = PluginRemoval.versions(deployment, name).stream()
-                .map(PluginBundle::version)
-                .collect(Collectors.joining(", "));
-        return new PluginRemoval(
-                versions.isEmpty() ? "does not have it" : versions + " -> (none)",
-                () -> onDeployer(() -> {
-                    Map<String, String> noted = undo.note(name, null, change);
-                    PluginRemoval.remove(deployment, name, who);
-                    notes.putAll(noted);
-                    rolledOut.add(name, null);
-                    return name;
-                }),
-                notes);
-    }
-
-    private JarIntake.CheckedJar take(Path jar) throws RefusedChangeException, IOException {
-        return deployment.parts().intake().takeComplete(jar);
-    }
-
-    private <T> T onDeployer(Step<T> step) {
-        return onDeployer(step, () -> {
-            throw new RefusedChangeException("the jar is not handled", DeployerQueue.STOPPED);
-        });
-    }
-
-    private <T> T onDeployer(Step<T> step, Step<T> ifDropped) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        deployer.submit(() -> complete(result, step), () -> complete(result, ifDropped));
-        return await(result);
-    }
-
-    private static <T> void complete(CompletableFuture<T> result, Step<T> step) {
-        try {
-            result.complete(step.run());
-        } catch (RefusedChangeException | IOException | RuntimeException fault) {
-            result.completeExceptionally(fault);
-        }
-    }
-
-    private static <T> T await(CompletableFuture<T> result) {
-        try {
-            return result.copy().orTimeout(STEP_LIMIT_S, TimeUnit.SECONDS).join();
-        } catch (CompletionException failed) {
-            throw new IllegalArgumentException(
-                    failed.getCause() instanceof RefusedChangeException why
-                            ? why.line()
-                            : "the jar cannot be handled: " + failed.getCause(),
-                    failed);
-        }
-    }
-
-    /** A jar or folder that has passed this node's checks. Handed between the rollout's threads and the deployer thread. */
-    private final class ReceivedJar implements Candidate {
-        private final Path directory;
-        private final Path jar;
-        private final String name;
+    /** Files that have passed this node's checks together. Handed between the rollout's threads and the deployer thread. */
+    private final class Prepared implements Candidate {
+        private final ReceivedFiles files;
+        private final JointTrial trial;
         private final RolloutTerms terms;
         private final boolean isNeeded;
         private final String effect;
-        private final Change change;
-        private volatile @Nullable Trial trial;
         private volatile Map<String, String> notes = Map.of();
-        private boolean hasOwnUses = true;
 
-        ReceivedJar(Path directory, Path jar, Change change, RolloutTerms terms)
-                throws RefusedChangeException, IOException {
-            this.change = change;
-            this.directory = directory;
-            this.jar = jar;
+        Prepared(ReceivedFiles files, RolloutTerms terms) throws RefusedChangeException, IOException {
+            this.files = files;
             this.terms = terms;
-            JarIntake.CheckedJar taken = shipped.inPlaceOf(jar, take(jar));
-            deployment.libraries().checkImports(jar, taken);
-            name = taken.manifest().symbolicName();
-            String version = taken.manifest().version().toString();
-            trials.checkName(name);
-            deployment.placeOf(name, jar);
-            PluginBundle serving = deployment.serving(name);
-            isNeeded = serving == null
-                    || serving.isStock()
-                    || serving.origin() != taken.origin()
-                    || !serving.version().equals(version)
-                    || !PluginFiles.digest(contentOf(serving)).equals(PluginFiles.digest(jar));
-            effect = isNeeded
-                    ? (serving == null ? "(none)" : serving.version()) + " -> " + version
-                    : "has this jar already, and keeps it in any case";
+            trial = new JointTrial(trials, files);
+            for (String name : Stream.concat(
+                            files.all().stream().map(ReceivedFile::subject),
+                            trial.readers().stream().map(PluginBundle::name))
+                    .toList()) {
+                trials.checkName(name);
+            }
+            deployment.libraries().supersede(files.superseded());
+            try {
+                deployment
+                        .libraries()
+                        .checkImports(
+                                files.jars().stream().map(ReceivedFile::content).toList());
+            } finally {
+                deployment.libraries().supersede(List.of());
+            }
+            isNeeded = !trial.jars().isEmpty() || !trial.readers().isEmpty();
+            boolean isUnread = !isNeeded && files.newCfgs().values().stream().anyMatch(one -> !one.isRemoval());
+            effect = files.effect() + (isUnread ? "; no plugin that serves here reads them" : "");
         }
 
         @Override
@@ -300,49 +120,57 @@ public final class PluginRollouts implements RolloutKind {
         public void begin() {
             Plugins.Terms limits =
                     new Plugins.Terms(ALL_CONNECTIONS, Duration.ZERO, terms.errorPercent(), terms.latencyFactor());
-            Trial begun = onDeployer(() -> {
-                Trial made = trials.begin(jar, take(jar), limits, TrialRules.OF_ROLLOUT, terms.who());
-                trial = made;
-                return made;
-            });
-            if (!await(begun.begun()).isDone()) {
-                throw new IllegalArgumentException(begun.fault());
+            DeployerCalls.await(deployer.call(() -> {
+                files.announce();
+                trial.begin(limits, terms.who());
+                return trial.begun();
+            }));
+            if (!fault().isEmpty()) {
+                throw new IllegalArgumentException(fault());
             }
-            hasOwnUses = onDeployer(() -> hasOwnUses(begun.plugin().bundle()));
-        }
-
-        /** The calls of services such as an authorizer are not counted. A bundle without services is not used at all. */
-        private static boolean hasOwnUses(@Nullable Bundle bundle) {
-            List<OfferedService> services = bundle == null ? List.of() : OfferedService.of(bundle);
-            return services.isEmpty() || services.stream().anyMatch(OfferedService::isDispatched);
+            deployer.call(trial::count);
         }
 
         @Override
         public String fault() {
-            Trial begun = trial;
-            return begun == null ? "" : begun.fault();
+            return trial.fault();
         }
 
         @Override
         public OptionalLong uses() {
-            Trial begun = trial;
-            return begun != null && hasOwnUses ? OptionalLong.of(begun.uses()) : OptionalLong.empty();
+            return trial.uses();
+        }
+
+        @Override
+        public void secure() {
+            deployer.call(() -> {
+                for (ReceivedFile one : files.all()) {
+                    Path sent = one.sent();
+                    if (sent != null) {
+                        undo.rolledOut().offer(one.subject(), sent);
+                    }
+                }
+                return files;
+            });
         }
 
         @Override
         public void keep() {
-            Trial begun = trial;
-            onDeployer(() -> {
-                Map<String, String> noted = undo.note(name, jar, change);
-                if (begun != null) {
-                    if (!trials.has(begun)) {
-                        throw new RefusedChangeException(begun.fault(), "its trial has ended");
+            notes = deployer.call(() -> {
+                Map<String, String> noted = undo.note(files.all());
+                files.announce();
+                trial.keep(terms.who());
+                files.complete(undo.rolledOut(), terms.who());
+                for (ReceivedFile one : files.all()) {
+                    recorded.withdraw(one.subject(), List.of(one.change().value(Change.WITHDRAWN)));
+                    if (files.all().size() > 1) {
+                        Map<String, String> all = new HashMap<>(noted);
+                        all.put(Change.ROLLOUT, files.rollout());
+                        undo.rolledOut().together(one.subject(), all);
                     }
-                    trials.keepNow(begun, terms.who());
                 }
-                rolledOut.add(name, jar);
-                notes = noted;
-                return jar;
+                deployment.reconfigurer().poll(trials.shown());
+                return noted;
             });
         }
 
@@ -353,20 +181,17 @@ public final class PluginRollouts implements RolloutKind {
 
         @Override
         public void close() {
-            onDeployer(
+            deployer.call(
                     () -> {
-                        Trial begun = trial;
-                        if (begun != null && trials.has(begun)) {
-                            trials.remove(begun.plugin().name(), terms.who(), new CompletableFuture<>());
-                        }
+                        trial.end(terms.who());
                         return delete();
                     },
                     this::delete);
         }
 
-        private Path delete() throws IOException {
-            Utils.delete(directory.toFile());
-            return directory;
+        private ReceivedFiles delete() throws IOException {
+            files.close();
+            return files;
         }
     }
 }

@@ -3,16 +3,19 @@ package io.gregor.plugins.internal.trial;
 import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.rollout.Change;
 import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.shared.properties.DeployFolder;
-import io.gregor.shared.properties.PluginFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,64 +27,89 @@ record RolloutUndo(Deployment deployment, RolledOutPlugins rolledOut, ReplacedPl
     private static final String LOST = "lost";
 
     /**
-     * Keeps the serving version of a plugin before a change replaces it, and returns the notes for the journal.
+     * What an undo does to one file of a rollout.
      *
-     * @param next null for a removal
+     * @param previous what served before; empty if nothing did
+     * @param brought the digest of what the rollout has brought; empty for a removal
      */
-    Map<String, String> note(String name, @Nullable Path next, Change change) throws IOException {
+    record Reversal(String subject, Optional<Path> previous, String brought) {}
+
+    /** Keeps what serves before these files replace it, and returns the notes for the journal. */
+    Map<String, String> note(List<ReceivedFile> files) {
         return Map.of(
-                EntryContext.PLUGIN,
-                name,
-                EntryContext.REPLACED,
-                keepServing(name),
+                EntryContext.PLUGIN, each(files, ReceivedFile::subject),
+                EntryContext.REPLACED, each(files, this::keepServing),
                 EntryContext.BROUGHT,
-                next == null ? "" : PluginFiles.digest(next),
-                EntryContext.UNDONE_ROLLOUT,
-                change.content().getOrDefault(EntryContext.UNDONE_ROLLOUT, ""));
+                        each(
+                                files,
+                                file -> file.isRemoval() ? "" : file.change().value(Change.DIGEST)),
+                EntryContext.UNDONE_ROLLOUT, files.get(0).change().value(EntryContext.UNDONE_ROLLOUT));
+    }
+
+    private static String each(List<ReceivedFile> files, Function<ReceivedFile, String> value) {
+        return files.stream().map(value).collect(Collectors.joining(EntryContext.BETWEEN_FILES));
     }
 
     /** A full disk must not keep a bad plugin from being removed. */
-    private String keepServing(String name) {
+    private String keepServing(ReceivedFile next) {
+        String name = next.subject();
         PluginBundle serving = deployment.serving(name);
-        if (serving == null || serving.isStock()) {
-            return "";
-        }
         try {
-            return replaced.add(
-                    name,
-                    DeployFolder.copyName(serving.file()),
-                    deployment.parts().intake().sources().contentOf(serving.file(), serving.version()));
+            if (next.isCfg()) {
+                return keepCfg(name, next);
+            }
+            return serving == null || serving.isStock()
+                    ? ""
+                    : replaced.add(name, DeployFolder.copyName(serving.file()), deployment.contentOf(serving));
         } catch (IOException fault) {
             LOGGER.error(
                     "change:undo on this node cannot restore plugin={}: reason={}; check the disk of the home",
-                    serving,
+                    name,
                     fault.toString());
             return LOST;
         }
     }
 
-    /** Returns what served before the rollout with these notes; empty if nothing did. */
-    Optional<Path> previous(EntryContext notes) throws RefusedChangeException, IOException {
-        String name = notes.note(EntryContext.PLUGIN);
-        if (!rolledOut.lastDigest(name).equals(notes.note(EntryContext.BROUGHT))) {
+    /** Nodes with the same file get the same digest, because they use the same salt. */
+    private String keepCfg(String name, ReceivedFile next) throws IOException {
+        Path file = deployment.writer().file(name);
+        if (!Files.isRegularFile(file)) {
+            return "";
+        }
+        Optional<Path> last = rolledOut.last(name);
+        if (last.isPresent() && SaltedCfg.read(last.get()).isIn(file)) {
+            return replaced.add(name, name, last.get());
+        }
+        Path salted = next.directory().resolve("replaced");
+        PluginFolder.write(salted, new SaltedCfg(PluginContent.salt(next.change()), Files.readAllBytes(file)).bytes());
+        return replaced.add(name, name, salted);
+    }
+
+    /** Returns what served before the rollout with these notes. */
+    List<Reversal> reversals(EntryContext notes) throws RefusedChangeException, IOException {
+        List<String> names = notes.noteByFile(EntryContext.PLUGIN);
+        List<Reversal> all = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            all.add(reversal(
+                    names.get(i),
+                    notes.noteByFile(EntryContext.REPLACED).get(i),
+                    notes.noteByFile(EntryContext.BROUGHT).get(i)));
+        }
+        return all;
+    }
+
+    private Reversal reversal(String name, String digest, String brought) throws RefusedChangeException, IOException {
+        if (!rolledOut.lastDigest(name).equals(brought)) {
             throw new RefusedChangeException(
                     "plugin=" + name + " was rolled out or removed again since",
                     "take the later change back first, change:list " + name + " shows it");
         }
-        String digest = notes.note(EntryContext.REPLACED);
-        if (digest.isEmpty()) {
-            return Optional.empty();
+        Optional<Path> previous = digest.isEmpty() ? Optional.empty() : replaced.find(name, digest);
+        if (previous.isEmpty() && !digest.isEmpty()) {
+            throw new RefusedChangeException(
+                    "rolled-out/ no longer has the version of plugin=" + name + " from before that rollout",
+                    "bring its file back with plugin:rollout");
         }
-        return Optional.of(replaced.find(name, digest)
-                .orElseThrow(() -> new RefusedChangeException(
-                        "rolled-out/ no longer has the version of plugin=" + name + " from before that rollout",
-                        "bring its file back with plugin:rollout")));
-    }
-
-    /** Marks a change as the undo of the rollout that the notes name. */
-    static Change marked(Change change, EntryContext notes) {
-        Map<String, String> content = new HashMap<>(change.content());
-        content.put(EntryContext.UNDONE_ROLLOUT, notes.note(EntryContext.UNDONE_ROLLOUT));
-        return new Change(change.kind(), change.title(), content);
+        return new Reversal(name, previous, brought);
     }
 }

@@ -68,8 +68,9 @@ public final class Trials {
                         "a folder has neither a handler nor a filter that could be tried", "copy it into deploy/");
             }
             JarIntake.CheckedJar taken = parts.shipped().takeForDeploy(jar);
-            var unused =
-                    begin(jar, taken, terms, TrialRules.OF_COMMAND, who).begun().thenAccept(outcome::complete);
+            var unused = start(install(jar, taken, terms, TrialRules.OF_COMMAND, who))
+                    .begun()
+                    .thenAccept(outcome::complete);
         } catch (RefusedChangeException why) {
             outcome.complete(report.refused(jar, why));
         } catch (IOException fault) {
@@ -79,16 +80,11 @@ public final class Trials {
         }
     }
 
-    /** Puts a checked jar on trial. {@link Trial#begun} tells whether it comes to serve. */
-    Trial begin(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
-            throws RefusedChangeException, IOException {
-        Trial trial = installed(jar, taken, terms, rules, who);
-        PluginBundle plugin = trial.plugin();
-        byName.put(plugin.name(), trial);
-        plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
+    /** Starts the bundle of a trial. {@link Trial#begun} tells whether it comes to serve. */
+    Trial start(Trial trial) {
         try {
-            deployment.libraries().provideFor(plugin);
-            bundleSwitch.stage(plugin);
+            deployment.libraries().provideFor(trial.plugin());
+            bundleSwitch.stage(trial.plugin());
             serveIfReady(trial);
         } catch (RefusedChangeException why) {
             refuse(trial, why);
@@ -101,7 +97,8 @@ public final class Trials {
         return byName.containsValue(trial);
     }
 
-    private Trial installed(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
+    /** Installs a checked jar for a trial, which the caller starts or removes in the same step. */
+    Trial install(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
             throws RefusedChangeException, IOException {
         Path copy = taken.copy().resolveSibling(taken.copy().getFileName() + ".trial");
         boolean isDone = false;
@@ -113,7 +110,10 @@ public final class Trials {
             PluginFolder.copy(taken.copy(), copy);
             parts.installer().install(plugin, parts.shipped().inPlaceOf(jar, taken));
             isDone = true;
-            return new Trial(plugin, copy, terms, rules, who);
+            Trial trial = new Trial(plugin, copy, terms, rules, who);
+            byName.put(plugin.name(), trial);
+            plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
+            return trial;
         } finally {
             taken.delete();
             if (!isDone) {
@@ -240,7 +240,7 @@ public final class Trials {
     private void keep(Trial trial) {
         try {
             PluginBundle previous = previous(trial);
-            deployment.keep(trial.plugin(), trial.copy());
+            deployment.writer().keep(trial.plugin(), trial.copy());
             end(trial);
             report.kept(trial, previous, "", "node");
         } catch (RefusedChangeException why) {
@@ -278,9 +278,16 @@ public final class Trials {
     Outcome keepNow(Trial trial, String who) throws RefusedChangeException, IOException {
         PluginBundle previous = previous(trial);
         count(trial);
-        deployment.keep(trial.plugin(), trial.copy());
+        deployment.writer().keep(trial.plugin(), trial.copy());
         end(trial);
         return report.kept(trial, previous, who, "shell");
+    }
+
+    /** Keeps a copy of the serving version that was on trial with new values. No file changes. */
+    void keepCopy(Trial trial) throws RefusedChangeException {
+        deployment.writer().keepCopy(trial.plugin());
+        end(trial);
+        report.kept(trial, deployment.serving(trial.plugin().name()), trial.who(), "shell");
     }
 
     /** Ends a trial and removes the plugin. Returns false if it is not on trial. */
@@ -325,7 +332,7 @@ public final class Trials {
     }
 
     /** Ends a trial whose plugin has never served. */
-    private void refuse(Trial trial, RefusedChangeException why) {
+    void refuse(Trial trial, RefusedChangeException why) {
         PluginBundle plugin = trial.plugin();
         trial.fault(why.line());
         bundleSwitch.discard(plugin);

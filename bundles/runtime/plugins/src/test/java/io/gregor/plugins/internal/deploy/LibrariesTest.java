@@ -67,7 +67,7 @@ class LibrariesTest {
     @Test
     void aRemovalNamesTheDependents() {
         assertThat(new RemovalCheck(node.deployment.parts().calls())
-                        .ask(node.deployment.shown(), "text")
+                        .ask(node.deployment.shown(), "text", List.of())
                         .text())
                 .contains("plugins=filter import it");
         assertThat(remove("text")).isEqualTo("removed: plugin=text 1.0.0 now=none; " + STAYS);
@@ -244,7 +244,7 @@ class LibrariesTest {
 
     private String remove(String name) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        node.deployment.remove(name, "me", outcome);
+        node.deployment.remove(name, "me", false, outcome);
         node.settle();
         return outcome.getNow(null).text();
     }

@@ -30,7 +30,7 @@ class PendingRemovalsTest {
     private static byte[] dropAndRemove(FelixHome node, int version) throws Exception {
         node.drop("a.jar", "a", version);
         byte[] content = Files.readAllBytes(node.home.resolve("deploy/a.jar"));
-        node.deployment.remove("a", "ann", new CompletableFuture<>());
+        node.deployment.remove("a", "ann", false, new CompletableFuture<>());
         node.settle();
         return content;
     }

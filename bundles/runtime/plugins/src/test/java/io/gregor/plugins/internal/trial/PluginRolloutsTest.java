@@ -10,6 +10,7 @@ import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.shared.properties.PluginFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,14 +50,15 @@ class PluginRolloutsTest {
         framework.deployment.changed(framework.jar(framework.next(NAME)));
         framework.deployment.changed(framework.jar(framework.next(NAME)));
         Change removal = rollouts.read(Map.of(RolloutKind.REMOVAL, NAME));
-        assertThat(rollouts.current(NAME)).isEqualTo(rollouts.read(Map.of(RolloutKind.PLUGIN, NAME)));
+        Change live = rollouts.read(Map.of(RolloutKind.PLUGIN, NAME));
+        assertThat(rollouts.local().copy(NAME, live.value(Change.DIGEST))).map(Change::title).contains(live.title());
         framework.journal.clear();
 
         rollouts.prepare(removal, TERMS).keep();
 
         assertThat(home.toFile().list()).containsOnly("copies", "rolled-out", "1.jar.1.removed", "2.jar.1.removed");
         assertThat(framework.journal).hasSize(1);
-        assertThat(rollouts.current(NAME)).isEqualTo(removal);
+        assertThat(framework.deployment.serving(NAME)).isNull();
     }
 
     @Test
@@ -71,7 +73,8 @@ class PluginRolloutsTest {
         history.add(NAME, second);
         history.add(NAME, second);
         assertThat(rollouts.read(Map.of(RolloutKind.UNDO, NAME)))
-                .isEqualTo(rollouts.read(Map.of(RolloutKind.PLUGIN, first.toString())));
+                .isEqualTo(rollouts.read(Map.of(RolloutKind.PLUGIN, first.toString()))
+                        .with(Change.WITHDRAWN, PluginFiles.digest(second)));
 
         history.add(NAME, null);
         history.add(NAME, null);
@@ -99,11 +102,11 @@ class PluginRolloutsTest {
     void aNodeThatHasMissedRolloutsLeavesTheUndoToAnother() throws IOException {
         Path jar = framework.jar(framework.next(NAME));
         new RolledOutPlugins(home.resolve("rolled-out")).add(NAME, jar);
-        Change removal = PluginRemoval.change(NAME);
+        Change removal = PluginContent.removal(NAME);
         rollouts.prepare(removal, TERMS).keep();
         assertThat(rollouts.read(Map.of(RolloutKind.UNDO, NAME)).title()).startsWith(NAME);
 
-        rollouts.caughtUp(removal);
+        rollouts.local().install(List.of(removal));
 
         assertThatThrownBy(() -> rollouts.read(Map.of(RolloutKind.UNDO, NAME)))
                 .hasMessageContaining("run plugin:undo on another");
@@ -112,8 +115,8 @@ class PluginRolloutsTest {
     @Test
     void theUndoOfARemovalBringsBackWhatWasDeployedByHandUnlessALaterRolloutHasCome() throws IOException {
         framework.deployment.changed(framework.jar(framework.next(NAME)));
-        Change served = rollouts.current(NAME);
-        Candidate removal = rollouts.prepare(PluginRemoval.change(NAME), TERMS);
+        Change served = rollouts.read(Map.of(RolloutKind.PLUGIN, NAME));
+        Candidate removal = rollouts.prepare(PluginContent.removal(NAME), TERMS);
         removal.keep();
         Map<String, String> notes = new HashMap<>(removal.notes());
         notes.put(EntryContext.UNDONE_ROLLOUT, "abc");

@@ -104,7 +104,7 @@ class TrialSwitchTest {
 
     private Trial begin(TrialRules rules) throws Exception {
         Path jar = node.jar(plugin);
-        return trials.begin(jar, node.parts.intake().take(jar).orElseThrow(), TERMS, rules, "jane");
+        return trials.start(trials.install(jar, node.parts.intake().take(jar).orElseThrow(), TERMS, rules, "jane"));
     }
 
     private void assertRefused(Trial trial, String reason) {

@@ -95,12 +95,12 @@ class TrialsTest {
                 Files.createFile(home.resolve("copy.jar")),
                 new BundleManifest("com.example", new Version(1, 0, 0), Set.of(), false),
                 0);
-        return trials.begin(
+        return trials.start(trials.install(
                 home.resolve("example.jar"),
                 taken,
                 new Plugins.Terms(100, Duration.ZERO, 1, 2),
                 TrialRules.OF_ROLLOUT,
-                "operator");
+                "operator"));
     }
 
     private Trials trials() {

@@ -42,7 +42,7 @@ class UpdaterTest {
         node.change("storage");
         node.parts
                 .report()
-                .journal(Fake.of(Journal.class, (proxy, method, with) -> journal.add((String) with[with.length - 1])));
+                .journal(Fake.of(Journal.class, (proxy, method, with) -> journal.add((String) with[5])));
         updater = newUpdater();
     }
 

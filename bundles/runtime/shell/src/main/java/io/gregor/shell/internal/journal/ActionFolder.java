@@ -26,6 +26,9 @@ final class ActionFolder {
     private final List<Action> actions = new ArrayList<>();
     private final Map<String, Action> byEntry = new HashMap<>();
     private final Map<String, Action> rollouts = new HashMap<>();
+    /** By the id of their rollout, the changes of plugins whose rollout has not come yet. A node that catches up records it last. */
+    private final Map<String, List<ClusterChange>> earlySteps = new HashMap<>();
+
     private @Nullable Action order;
     private @Nullable Action update;
 
@@ -42,6 +45,7 @@ final class ActionFolder {
         for (ClusterChange change : changes) {
             causeOf(change, changes).ifPresentOrElse(cause -> echoes.put(change, cause), () -> folder.take(change));
         }
+        folder.earlySteps.values().forEach(steps -> steps.forEach(step -> folder.actions.add(0, new Action(step))));
         echoes.forEach((echo, cause) -> folder.actionOf(cause.origin().id()).ifPresent(action -> action.add(echo)));
         Collections.reverse(folder.actions);
         return folder.actions;
@@ -142,6 +146,7 @@ final class ActionFolder {
         boolean isEnd = seen.entry().state() != Journal.State.IN_PROGRESS;
         Action rollout = joinOrBegin(Optional.ofNullable(rollouts.get(id)), change);
         rollouts.put(id, rollout);
+        takeEarlySteps(id);
         if (rollout.isRunning()) {
             advance(rollout, change);
         } else if (isEnd
@@ -162,9 +167,22 @@ final class ActionFolder {
                 .ifPresent(rollout::takesBack);
     }
 
+    private void takeEarlySteps(String id) {
+        Action rollout = rollouts.get(id);
+        if (rollout != null && earlySteps.containsKey(id)) {
+            earlySteps.remove(id).forEach(step -> joinOrBegin(Optional.of(rollout), step));
+        }
+    }
+
     private void takePlugin(ClusterChange change) {
         Sighting seen = change.origin();
         JournalEntry entry = seen.entry();
+        String rollout = entry.context().note(EntryContext.ROLLOUT);
+        if (!rollout.isEmpty()) {
+            earlySteps.computeIfAbsent(rollout, first -> new ArrayList<>()).add(change);
+            takeEarlySteps(rollout);
+            return;
+        }
         Optional<Action> whole = Optional.ofNullable(progress.get(seen.node().id()))
                 .filter(last -> isStepOf(last, seen))
                 .flatMap(last -> actionOf(last.id()))

@@ -139,7 +139,7 @@ public final class PluginCommands implements CommandSet {
         ShippedPlugin plugin = shipped(call);
         if (!call.has("--force")) {
             requireUnused(plugin);
-            requireConsent(call, plugin.symbolicName());
+            requireConsent(call, plugin.symbolicName(), List.of());
         }
         List<String> guarded = plugin.guardedTopics(cluster.image());
         Details result = switchOff(call, plugin);
@@ -159,17 +159,17 @@ public final class PluginCommands implements CommandSet {
         for (Plugins.Plugin version : text().named(plugin.symbolicName())) {
             if (version.state() == Plugins.State.BEHIND) { // it would take over
                 String file = String.valueOf(version.file().getFileName());
-                done(call, file, present().remove(file, caller(call)));
+                done(call, file, present().remove(file, caller(call), true));
             }
         }
         if (!plugin.state(present().list()).equals("off")) {
-            done(call, plugin.symbolicName(), present().remove(plugin.symbolicName(), caller(call)));
+            done(call, plugin.symbolicName(), present().remove(plugin.symbolicName(), caller(call), true));
         }
         return Details.message("plugin=" + plugin.name() + " is disabled on this node");
     }
 
-    private void requireRemovable(Invocation call, String name) {
-        requireConsent(call, name);
+    private void requireRemovable(Invocation call, String name, List<String> together) {
+        requireConsent(call, name, together);
         if (cluster.imageIfReady().isPresent()
                 && updates != null
                 && !text().named(name).isEmpty()) {
@@ -189,20 +189,24 @@ public final class PluginCommands implements CommandSet {
         }
     }
 
-    private void requireConsent(Invocation call, String name) {
+    private void requireConsent(Invocation call, String name, List<String> together) {
         done(
                 call,
                 name,
                 present()
-                        .mayRemove(name)
+                        .mayRemove(name, together)
                         .thenApply(answer -> new Outcome(
                                 answer.isDone(), Printable.of(answer.text()) + "; --force removes it anyway")));
     }
 
     /** Takes back the rollout with these notes. If that removes the plugin, it has the checks of {@code plugin:remove}. */
     public Details takeBack(Invocation call, Map<String, String> notes, boolean hasControllers) {
-        if ("".equals(notes.get(EntryContext.REPLACED)) && !call.has("--force")) {
-            requireRemovable(call, notes.getOrDefault(EntryContext.PLUGIN, ""));
+        List<String> names = EntryContext.NONE.with(notes).noteByFile(EntryContext.PLUGIN);
+        List<String> replaced = EntryContext.NONE.with(notes).noteByFile(EntryContext.REPLACED);
+        for (int i = 0; i < names.size() && !call.has("--force"); i++) {
+            if (replaced.get(i).isEmpty()) {
+                requireRemovable(call, names.get(i), names);
+            }
         }
         return rollouts.runAtOnce(call, notes, hasControllers);
     }
@@ -290,7 +294,7 @@ public final class PluginCommands implements CommandSet {
             arguments = {
                 "NAME: its symbolic name or the name of its file, as in plugin:list",
                 "[--cluster]: removes all its versions from all brokers, also from those that come back later",
-                "[--force]: removes it even if it objects or topics need it",
+                "[--force]: removes it even if it objects, topics need it, or its previous version does not start",
                 CONTROLLERS,
                 RolloutCommands.SKIP,
                 RolloutCommands.DRY_RUN
@@ -302,7 +306,7 @@ public final class PluginCommands implements CommandSet {
     public Details remove(Invocation call) {
         String name = call.word(0);
         if (!call.has("--force") && (call.has("--cluster") || !hasAnotherVersion(name))) {
-            requireRemovable(call, name);
+            requireRemovable(call, name, List.of());
         }
         if (call.has("--cluster")) {
             return rollouts.run(call, RolloutKind.PLUGIN, Map.of(RolloutKind.REMOVAL, name), call.has("--controllers"));
@@ -317,14 +321,15 @@ public final class PluginCommands implements CommandSet {
             throw new IllegalArgumentException(
                     "plugin=" + name + " was " + named.get(0).reason());
         }
-        return done(call, name, present().remove(name, caller(call)));
+        return done(call, name, present().remove(name, caller(call), call.has("--force")));
     }
 
     @Command(
             name = "plugin:rollout",
-            help = "deploys a plugin on one broker at a time, and rolls all back if errors or latency rise",
+            help =
+                    "deploys plugins, libraries and .cfg files together on one broker at a time, and rolls all back if errors or latency rise",
             arguments = {
-                "PLUGIN: the name of a plugin that is live on this node, or the path of a jar, folder or Java file, with a / in it",
+                "PLUGIN...: the path of a jar, folder, Java file or .cfg file, or the name of a plugin that is live on this node",
                 CONTROLLERS,
                 RolloutCommands.FOR,
                 RolloutCommands.MAX_ERRORS,
@@ -333,14 +338,13 @@ public final class PluginCommands implements CommandSet {
                 RolloutCommands.ALLOW_IDLE,
                 RolloutCommands.DRY_RUN
             },
-            example = "plugin:rollout /opt/new/masking-1.1.0.jar --for 1m",
+            example = "plugin:rollout Checked.java Checked.cfg text-2.0.0.jar --for 1m",
             details = "See docs/operate/rollout.md.")
     public Details rollout(Invocation call) {
-        String plugin = call.word(0);
         return rollouts.run(
                 call,
                 RolloutKind.PLUGIN,
-                Map.of(RolloutKind.PLUGIN, plugin.contains("/") ? call.caller().resolve(plugin) : plugin),
+                Map.of(RolloutKind.PLUGIN, RolloutFiles.of(call, present().list())),
                 call.has("--controllers"));
     }
 

@@ -11,7 +11,6 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.HeapBudget;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.plugin.GuardrailWait;
 import io.gregor.internal.plugin.Hangs;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.security.Certificates;
@@ -74,9 +73,6 @@ public final class NodeChecks {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Plugins plugins;
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile @Nullable GuardrailWait guardrails;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable LogDirectories directories;
@@ -149,9 +145,6 @@ public final class NodeChecks {
         Optional.ofNullable(metadata)
                 .flatMap(served -> IgnoredGuards.of(served.image()).alert())
                 .ifPresent(line -> found.add(Condition.of(CRITICAL, "guard", "", line, "node:list")));
-        Optional.ofNullable(guardrails)
-                .flatMap(GuardrailWait::alert)
-                .ifPresent(line -> found.add(Condition.of(CRITICAL, "guard", "", line, "plugin:enable guardrails")));
         Optional.ofNullable(plugins).map(Plugins::list).orElse(List.of()).forEach(one -> PluginRules.of(one)
                 .ifPresent(found::add));
         dispatchers.stream()

@@ -76,9 +76,11 @@ record UndoChoice(History history, Invocation call) {
 
     /** Finds a version that somebody has put on a single node since a rollout. */
     private Optional<Action> laterDeployment(UndoPlan plan) {
-        String subject = "plugin " + plan.entry().entry().context().note(EntryContext.PLUGIN);
+        List<String> subjects = plan.entry().entry().context().noteByFile(EntryContext.PLUGIN).stream()
+                .map(name -> "plugin " + name)
+                .toList();
         return newerThan(plan)
-                .filter(later -> later.head().origin().subject().equals(subject)
+                .filter(later -> subjects.contains(later.head().origin().subject())
                         && !later.first().before().equals(later.entry().after()))
                 .findFirst();
     }

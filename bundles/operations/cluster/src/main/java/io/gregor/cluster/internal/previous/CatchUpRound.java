@@ -1,12 +1,15 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.previous;
 
 import io.gregor.cluster.internal.call.CallFaults;
+import io.gregor.cluster.internal.recorded.RecordMetadata;
+import io.gregor.cluster.internal.recorded.Revision;
+import io.gregor.cluster.internal.rollout.RolloutHost;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.rollout.Change;
 import io.gregor.shared.payload.JsonPayload;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,14 +35,14 @@ final class CatchUpRound {
 
     private final RolloutHost host;
     private final Peers peers;
-    private final Registrations registrations;
-    private final KeptRevisions revisions;
+    private final RecordMetadata registrations;
+    private final Confirmations revisions;
     private final ClusterNode local;
     private final Map<Integer, ClusterNode> others = new TreeMap<>();
     private final Map<Integer, Inventory> answers = new TreeMap<>();
     private final Map<Integer, String> left = new TreeMap<>();
 
-    CatchUpRound(RolloutHost host, Peers peers, Registrations registrations, KeptRevisions revisions) {
+    CatchUpRound(RolloutHost host, Peers peers, RecordMetadata registrations, Confirmations revisions) {
         this.host = host;
         this.peers = peers;
         this.registrations = registrations;
@@ -65,22 +68,22 @@ final class CatchUpRound {
         return left;
     }
 
-    /** Asks those of the nodes that are not fenced. Returns all that have answered. */
-    Set<Integer> ask(IntPredicate which) {
+    /** Asks those of the nodes that are not fenced. Returns all answers so far. */
+    Collection<Inventory> ask(IntPredicate which) {
         Map<Integer, CompletableFuture<Inventory>> calls = new TreeMap<>();
         others.values().stream()
                 .filter(node -> !node.isFenced() && which.test(node.id()))
                 .forEach(node -> calls.put(node.id(), call(node.id(), null)));
         calls.forEach((node, call) -> guarded(node, () -> answers.put(node, call.join())));
         answers.values().forEach(other -> revisions.doubt(other::hasLater));
-        return answers.keySet();
+        return answers.values();
     }
 
     private void spread(Revision revision, int attempt) {
         if (answers.values().stream().anyMatch(other -> other.hasLater(revision))) {
             return;
         }
-        List<Integer> senders = answering(other -> other.confirmed().contains(revision))
+        List<Integer> senders = answering(other -> other.confirms(revision))
                 .filter(this::isBroker)
                 .toList();
         List<Integer> silent = others.keySet().stream()
@@ -92,7 +95,7 @@ final class CatchUpRound {
         // The senders take turns, so that a node does not get the same jar from all at once.
         boolean hasTurn = senders.stream().filter(node -> node < local.id()).count() == attempt % (senders.size() + 1);
         for (int node : lacking(revision)) {
-            if (!revisions.inventory().confirmed().contains(revision)) {
+            if (!revisions.inventory().confirms(revision)) {
                 left.put(
                         node,
                         "brokers=" + silent + " do not answer, and may have a later rollout of " + revision.subject()
@@ -105,13 +108,12 @@ final class CatchUpRound {
         }
     }
 
-    /** What an operator has since replaced, removed or put back by hand on this node is not passed on. */
     private void send(Revision revision, int node) {
-        Change change = host.kind(revision.kind()).current(revision.subject());
-        if (revision.digest().equals(change.content().get(Change.DIGEST))) {
-            answers.put(
-                    node, call(node, new CatchUpCall.Missed(revision, change)).join());
-        }
+        host.plugins()
+                .copy(revision.subject(), revision.digest())
+                .ifPresent(change -> answers.put(
+                        node,
+                        call(node, new CatchUpCall.Missed(revision, change)).join()));
     }
 
     private List<Integer> lacking(Revision revision) {

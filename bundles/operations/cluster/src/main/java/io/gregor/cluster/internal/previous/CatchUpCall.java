@@ -1,5 +1,6 @@
-package io.gregor.cluster.internal.rollout;
+package io.gregor.cluster.internal.previous;
 
+import io.gregor.cluster.internal.recorded.Revision;
 import io.gregor.internal.rollout.Change;
 import org.jspecify.annotations.Nullable;
 

@@ -1,0 +1,53 @@
+package io.gregor.cluster.internal.following;
+
+import io.gregor.cluster.internal.recorded.RecordKeeper;
+import io.gregor.cluster.internal.recorded.RecordKeeper.Stored;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.kafka.common.utils.Time;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores the right record again if the metadata has none, an older one, or one without a valid seal. Owned by the thread of the round. */
+final class RecordRepair {
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.cluster.internal.rollout.CatchUp");
+
+    /** Bounds the writes if somebody keeps changing the record, or two brokers with different secrets cannot reach each other. */
+    private static final long PAUSE_MS = 2_000;
+
+    private final RecordKeeper keeper;
+    private final Time time;
+    private long nextMs = Long.MIN_VALUE;
+
+    RecordRepair(RecordKeeper keeper, Time time) {
+        this.keeper = keeper;
+        this.time = time;
+    }
+
+    /** Returns whether nothing is left to do. It asks the other brokers first, because one may have a later record. */
+    boolean run(Supplier<RecordCalls.Survey> brokers) {
+        if (keeper.read() == Stored.RIGHT) {
+            return true;
+        }
+        RecordCalls.Survey survey = brokers.get();
+        Stored stored = keeper.read();
+        // If as many brokers refuse this node as share its secret, the seal may be right and the secret wrong.
+        if (stored == Stored.RIGHT
+                || keeper.known().record().revisions().isEmpty()
+                || (stored == Stored.UNVERIFIED
+                        && survey.refusing() > survey.agreeing().size())) {
+            return true;
+        }
+        if (time.hiResClockMs() >= nextMs) {
+            nextMs = time.hiResClockMs() + PAUSE_MS;
+            if (stored == Stored.UNVERIFIED) {
+                LOGGER.warn("the record of plugins in the metadata has no valid seal, so this broker stores its own");
+            } else {
+                LOGGER.info(
+                        "the record of plugins in the metadata is missing or outdated, so this broker stores its own");
+            }
+            keeper.store(List.of());
+        }
+        return false;
+    }
+}

@@ -1,0 +1,207 @@
+package io.gregor.plugins.internal.trial;
+
+import io.gregor.internal.plugin.Plugins;
+import io.gregor.plugins.internal.cfg.CfgValues;
+import io.gregor.plugins.internal.cfg.PluginConfigurations;
+import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.deploy.Reconfigurer;
+import io.gregor.plugins.internal.jar.JarIntake;
+import io.gregor.plugins.internal.jar.RefusedChangeException;
+import io.gregor.plugins.internal.switching.BundleFiles;
+import io.gregor.plugins.internal.switching.OfferedService;
+import io.gregor.plugins.internal.switching.PluginBundle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tries the files of one rollout together, on all connections of this node. Each new jar starts beside its serving version,
+ * with the libraries and values that come with it. A plugin that only gets new values starts as a copy of itself, or if no copy
+ * can run, anew. Owned by the deployer thread; any thread reads {@link #begun}, {@link #fault} and {@link #uses}.
+ */
+final class JointTrial {
+    private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.Trials");
+
+    private final Deployment deployment;
+    private final Trials trials;
+    private final ReceivedFiles files;
+    private final PluginConfigurations configurations;
+    private final List<Trial> all = new CopyOnWriteArrayList<>();
+    private final Set<Trial> copies = new HashSet<>();
+
+    /** The plugins that have started anew, each with the values that it had. */
+    private final Map<PluginBundle, CfgValues> restarted = new HashMap<>();
+
+    private volatile boolean isCounted;
+
+    JointTrial(Trials trials, ReceivedFiles files) {
+        this.deployment = files.deployment();
+        this.trials = trials;
+        this.files = files;
+        this.configurations = deployment.parts().starts().configurations();
+    }
+
+    /** The jars that need a trial. An unchanged one does if it may import a new library. */
+    List<ReceivedFile> jars() {
+        boolean hasLibrary = files.jars().stream().anyMatch(one -> one.isLibrary() && one.isNew());
+        return files.jars().stream()
+                .filter(one -> one.isNew() || (hasLibrary && !one.isLibrary()))
+                .toList();
+    }
+
+    /** The other serving plugins that get new values. */
+    List<PluginBundle> readers() {
+        Set<String> changing = Stream.concat(
+                        jars().stream(), files.all().stream().filter(ReceivedFile::isRemoval))
+                .map(ReceivedFile::subject)
+                .collect(Collectors.toSet());
+        return deployment.reconfigurer().readers(files.newCfgs().keySet()).stream()
+                .filter(one -> !changing.contains(one.name()))
+                .toList();
+    }
+
+    /** Installs all bundles before it starts any, since they may need each other. If it throws, the caller calls {@link #end}. */
+    void begin(Plugins.Terms limits, String who) throws RefusedChangeException, IOException {
+        configurations.tryOut(values());
+        deployment.libraries().supersede(files.superseded());
+        JarIntake intake = deployment.parts().intake();
+        List<PluginBundle> readers = readers();
+        try {
+            for (ReceivedFile jar : jars()) {
+                all.add(trials.install(
+                        jar.content(), intake.takeComplete(jar.content()), limits, TrialRules.OF_ROLLOUT, who));
+            }
+            for (PluginBundle reader : readers) {
+                if (Reconfigurer.isReplaceable(reader)) {
+                    Path jar = BundleFiles.jar(reader.bundle())
+                            .orElseThrow(() -> new IOException("the jar of plugin=" + reader + " is gone"));
+                    Trial copy = trials.install(
+                            reader.file(), intake.copyOfInstalled(jar), limits, TrialRules.OF_ROLLOUT, who);
+                    all.add(copy);
+                    copies.add(copy);
+                } else {
+                    CfgValues before = configurations.given(reader);
+                    deployment.reconfigurer().restart(reader, configurations.triedValues(reader));
+                    restarted.put(reader, before);
+                }
+            }
+            startAll();
+        } catch (RefusedChangeException | IOException | RuntimeException fault) {
+            all.stream()
+                    .filter(one -> trials.has(one) && one.judge() == null)
+                    .forEach(one -> trials.refuse(
+                            one,
+                            new RefusedChangeException("another file of its rollout has failed", "see rollout:show")));
+            throw fault;
+        } finally {
+            deployment.libraries().supersede(List.of());
+        }
+    }
+
+    private Map<String, Optional<Map<String, String>>> values() throws RefusedChangeException, IOException {
+        Map<String, Optional<Map<String, String>>> byPid = new HashMap<>();
+        for (Map.Entry<String, ReceivedFile> cfg : files.newCfgs().entrySet()) {
+            byPid.put(
+                    cfg.getKey(),
+                    cfg.getValue().isRemoval()
+                            ? Optional.empty()
+                            : Optional.of(ReceivedFile.values(cfg.getValue().content())));
+        }
+        return byPid;
+    }
+
+    private void startAll() throws RefusedChangeException {
+        for (Trial trial : all) {
+            if (configurations.isOnTrial(trial.plugin())) {
+                deployment.parts().starts().prescribe(trial.plugin(), configurations.triedValues(trial.plugin()));
+            }
+            if (copies.contains(trial)) {
+                deployment.libraries().provideForCopy(trial.plugin());
+            }
+            if (!trials.has(trials.start(trial))) {
+                throw new IllegalArgumentException(fault());
+            }
+        }
+    }
+
+    /** Completes when every plugin serves or is refused. */
+    CompletableFuture<?> begun() {
+        return CompletableFuture.allOf(all.stream().map(Trial::begun).toArray(CompletableFuture[]::new))
+                .thenApply(none -> this);
+    }
+
+    /** Decides what {@link #uses} counts. The calls of services such as an authorizer are not counted, and a bundle without services is not used at all. */
+    boolean count() {
+        List<OfferedService> services = all.stream()
+                .flatMap(one -> Stream.ofNullable(one.plugin().bundle()))
+                .flatMap(bundle -> OfferedService.of(bundle).stream())
+                .toList();
+        isCounted = !all.isEmpty() && (services.isEmpty() || services.stream().anyMatch(OfferedService::isDispatched));
+        return isCounted;
+    }
+
+    /** See {@link Candidate#uses}. */
+    OptionalLong uses() {
+        return isCounted ? OptionalLong.of(all.stream().mapToLong(Trial::uses).sum()) : OptionalLong.empty();
+    }
+
+    /** Why one of the trials has ended early; empty if none has. */
+    String fault() {
+        return all.stream()
+                .filter(one -> !one.fault().isEmpty())
+                .findFirst()
+                .map(one -> (files.all().size() > 1 || files.jars().isEmpty()
+                                ? "plugin=" + one.plugin().name() + ": "
+                                : "")
+                        + one.fault())
+                .orElse("");
+    }
+
+    /** Writes the files into {@code deploy/}, and lets what was on trial serve for good. */
+    void keep(String who) throws RefusedChangeException, IOException {
+        if (!all.stream().allMatch(trials::has)) {
+            throw new RefusedChangeException(fault(), "its trial has ended");
+        }
+        files.configure();
+        restarted.clear();
+        for (Trial trial : all) {
+            if (copies.contains(trial)) {
+                trials.keepCopy(trial);
+            } else {
+                trials.keepNow(trial, who);
+            }
+        }
+        configurations.tryOut(Map.of());
+    }
+
+    /** Takes back whatever is still on trial, plugins before their libraries. */
+    void end(String who) {
+        for (int i = all.size() - 1; i >= 0; i--) {
+            if (trials.has(all.get(i))) {
+                trials.remove(all.get(i).plugin().name(), who, new CompletableFuture<>());
+            }
+        }
+        configurations.tryOut(Map.of());
+        restarted.forEach((plugin, before) -> {
+            try {
+                deployment.reconfigurer().restart(plugin, before);
+            } catch (RefusedChangeException why) {
+                LOGGER.error(
+                        "a plugin does not take its previous values again: plugin={} reason={}", plugin, why.line());
+            }
+        });
+        restarted.clear();
+    }
+}
