@@ -100,7 +100,7 @@ groups:
         expr: kafka_server_gregor_node_guardrails_missing > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} serves clients without the cluster's guard rails. Run gregor status there."
+          summary: "{{ $labels.instance }} serves clients without a plugin that the cluster has rolled out. Run gregor status there."
       # A counter appears with its first event, which increase() does not see.
       - alert: GregorTransformSkips
         expr: >-

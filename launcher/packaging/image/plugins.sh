@@ -7,7 +7,7 @@ copy_plugins() {
   [[ -w $GREGOR_HOME ]] || fail "home=$GREGOR_HOME is not writable by uid=$EUID; mount a volume there that this user owns"
   (umask go-w && mkdir -p "$deploy")
   # Kubernetes makes a volume writable for the pod's fsGroup when it mounts it.
-  [[ ! -O $deploy ]] || chmod -R go-w "$deploy"
+  [[ ! -O $deploy ]] || find "$deploy" ! -type l -perm /022 -exec chmod go-w {} +
   [[ ! -r $mounted/shipped-plugins ]] || read -r -d '' -a names <"$mounted/shipped-plugins" || true
   for name in "${names[@]}"; do
     [[ $name != */* && -f $dist/plugins/$name.jar ]] ||

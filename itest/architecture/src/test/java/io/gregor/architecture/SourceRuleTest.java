@@ -81,13 +81,7 @@ class SourceRuleTest {
                 .map(Project::className)
                 .as("classes with a key of a shipped plugin; ask the plugin through a service instead")
                 .containsExactlyInAnyOrder(
-                        "JoiningBroker",
-                        "JournalSecrets",
-                        "LayoutKeys",
-                        "RegistryConfig",
-                        "RuleKeys",
-                        "TopicRestrictions",
-                        "TopicUse");
+                        "JournalSecrets", "LayoutKeys", "RegistryConfig", "RuleKeys", "TopicRestrictions", "TopicUse");
     }
 
     /** A plugin reports its own conditions. Only the absence of the guard rails must be reported without them. */

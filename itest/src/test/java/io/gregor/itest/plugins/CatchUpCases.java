@@ -21,9 +21,8 @@ public class CatchUpCases {
 
     @AfterEach
     void removePlugins() {
-        for (int broker : Cluster.BROKERS) {
-            cluster.shell(broker, "plugin:remove rules");
-        }
+        cluster.awaitUnfenced();
+        assertThat(shell(1, "plugin:remove rules --cluster")).contains("rolled out");
     }
 
     @Test

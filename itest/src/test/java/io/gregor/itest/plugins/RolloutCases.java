@@ -66,7 +66,8 @@ public class RolloutCases {
     void noClientNoticed() {
         threads.shutdown();
         cluster.shell(1, "rollout:abort");
-        Cluster.BROKERS.forEach(broker -> cluster.shell(broker, "plugin:remove " + RolloutJars.NAME));
+        cluster.awaitUnfenced();
+        cluster.shell(1, "plugin:remove " + RolloutJars.NAME + " --cluster");
         soon().until(threads::isTerminated);
         producer.close();
         assertThat(errors).isEmpty();
@@ -112,7 +113,7 @@ public class RolloutCases {
                 broker -> soon().until(() -> !shell(broker, 0, "plugin:list").contains("NeedsKey")));
 
         assertThat(rollout(1, 0, "plugin:undo NeedsKey")).contains("rolled out: NeedsKey", "nodes=1,2,3");
-        Cluster.BROKERS.forEach(broker -> shell(broker, 0, "plugin:remove NeedsKey"));
+        rollout(1, 0, "plugin:remove NeedsKey --cluster");
     }
 
     @Test

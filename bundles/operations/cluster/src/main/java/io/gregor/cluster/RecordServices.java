@@ -88,6 +88,9 @@ public final class RecordServices implements RecordFollower.Surroundings {
     @Deactivate
     void stop() {
         follower.close();
+        if (handover.isNodeRunning()) {
+            follower.startWait().released().complete(true);
+        }
         catchUp.close();
         services.close();
         metrics.removeMetric(gauge);

@@ -2,6 +2,7 @@ package io.gregor.services;
 
 import io.gregor.api.RequestFilter;
 import io.gregor.api.cluster.Clients;
+import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.rollout.ClusterPlugins;
 import io.gregor.services.internal.ClientHold;
@@ -17,11 +18,17 @@ import org.osgi.service.component.annotations.Reference;
         immediate = true,
         service = {})
 public final class JoiningBroker {
+    private final Handover handover;
     private final ServiceRegistrations hold;
 
     /** Called by Declarative Services, before the listeners open. */
     @Activate
-    public JoiningBroker(BundleContext context, @Reference ClusterPlugins plugins, @Reference Clients clients) {
+    public JoiningBroker(
+            BundleContext context,
+            @Reference Handover handover,
+            @Reference ClusterPlugins plugins,
+            @Reference Clients clients) {
+        this.handover = handover;
         hold = new ServiceRegistrations(context, Role.BROKER);
         if (!plugins.released().isDone()) {
             hold.add(RequestFilter.class, new ClientHold(plugins.released(), clients), ClientHold.PROPERTIES);
@@ -29,8 +36,11 @@ public final class JoiningBroker {
         }
     }
 
+    /** A node that stops lets no client in at the last moment. */
     @Deactivate
     void stop() {
-        hold.close();
+        if (handover.isNodeRunning()) {
+            hold.close();
+        }
     }
 }

@@ -47,6 +47,7 @@ final class RecordRepair {
                         "the record of plugins in the metadata is missing or outdated, so this broker stores its own");
             }
             keeper.store(List.of());
+            return keeper.denial().isPresent();
         }
         return false;
     }

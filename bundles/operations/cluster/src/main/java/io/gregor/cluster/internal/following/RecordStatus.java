@@ -87,7 +87,17 @@ public final class RecordStatus implements ClusterPlugins, StatusSource {
     @Override
     public List<Condition> conditions() {
         List<Condition> found = new ArrayList<>();
-        if (keeper.read() == RecordKeeper.Stored.UNVERIFIED) {
+        RecordKeeper.Stored stored = keeper.read();
+        keeper.denial()
+                .filter(reason -> stored != RecordKeeper.Stored.RIGHT)
+                .ifPresent(reason -> found.add(Condition.of(
+                        Condition.Level.WARNING,
+                        GUARD,
+                        "",
+                        "the record of plugins is not in the metadata, so a new broker gets it only from a running one; let the brokers' principal alter the cluster's settings: "
+                                + reason,
+                        "acl:list")));
+        if (stored == RecordKeeper.Stored.UNVERIFIED) {
             found.add(Condition.of(
                     Condition.Level.WARNING,
                     GUARD,

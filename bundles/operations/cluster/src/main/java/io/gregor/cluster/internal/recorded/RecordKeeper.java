@@ -4,6 +4,7 @@ import io.gregor.cluster.internal.call.ClusterSecret;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.shared.keys.RecordKeys;
+import io.gregor.shared.text.Printable;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class RecordKeeper {
     private final KeptRevisions applied;
     private final RecordMetadata metadata;
     private final RecordSeal seal;
+    private volatile String denial = "";
 
     /** How the record in the metadata compares with this node's. */
     public enum Stored {
@@ -125,7 +127,8 @@ public final class RecordKeeper {
     }
 
     /**
-     * Stores the record with these further revisions. From then on every node follows them.
+     * Stores the record with these further revisions. From then on every node follows them. If this broker lacks the right
+     * to store it, the record lives in the homes alone, as the brokers tell each other of it too.
      *
      * @throws IllegalArgumentException if nothing was stored
      * @throws UnconfirmedException if the controller may have stored it
@@ -140,11 +143,18 @@ public final class RecordKeeper {
                     || error.is(Errors.NOT_CONTROLLER)) {
                 throw new UnconfirmedException(error.messageWithFallback());
             }
-            if (error.isFailure()) {
-                throw new IllegalArgumentException("the controller does not store the record of plugins: "
-                        + error.messageWithFallback() + "; a broker needs ALTER_CONFIGS on the cluster");
+            boolean isDenied = error.is(Errors.CLUSTER_AUTHORIZATION_FAILED) || error.is(Errors.POLICY_VIOLATION);
+            if (error.isFailure() && !isDenied) {
+                throw new IllegalArgumentException(
+                        "the controller does not store the record of plugins: " + error.messageWithFallback());
             }
+            denial = isDenied ? Printable.of(error.messageWithFallback()) : "";
         }
         known.add(revisions);
+    }
+
+    /** Why the controller has denied this broker its last write of the record. */
+    public Optional<String> denial() {
+        return Optional.of(denial).filter(reason -> !reason.isEmpty());
     }
 }

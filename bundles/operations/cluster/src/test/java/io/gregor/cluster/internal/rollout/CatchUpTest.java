@@ -12,7 +12,7 @@ class CatchUpTest extends RecordedCluster {
 
     @BeforeEach
     void registerAnOlderNode() {
-        cluster.older.add(SimulatedCluster.CONTROLLER);
+        cluster.metadata.older.add(SimulatedCluster.CONTROLLER);
     }
 
     @Test
@@ -27,7 +27,7 @@ class CatchUpTest extends RecordedCluster {
         assertThat(had(3)).containsExactly("2", "1");
         assertThat(had(4)).containsExactly("1");
         assertThat(had(SimulatedCluster.CONTROLLER)).isEmpty();
-        assertThat(cluster.pieces).isEmpty();
+        assertThat(cluster.metadata.pieces).isEmpty();
         assertQuiet();
     }
 
@@ -76,12 +76,12 @@ class CatchUpTest extends RecordedCluster {
         cluster.away(3, true);
         rollOut("2", 3);
 
-        cluster.older.clear();
+        cluster.metadata.older.clear();
         join(SimulatedCluster.CONTROLLER);
         join(3);
         join(4);
 
-        assertThat(cluster.pieces).isNotEmpty();
+        assertThat(cluster.metadata.pieces).isNotEmpty();
         assertThat(had(1)).containsExactly("1", "2").isEqualTo(had(3));
         assertThat(had(4)).containsExactly("2");
         assertQuiet();
@@ -89,13 +89,13 @@ class CatchUpTest extends RecordedCluster {
 
     @Test
     void aRolloutAfterARollbackOfTheReleaseOvertakesTheRecord() {
-        cluster.older.clear();
+        cluster.metadata.older.clear();
         rollOut("1");
-        cluster.older.add(SimulatedCluster.CONTROLLER);
+        cluster.metadata.older.add(SimulatedCluster.CONTROLLER);
         rollOut("2");
         join(2);
 
-        cluster.older.clear();
+        cluster.metadata.older.clear();
         join(SimulatedCluster.CONTROLLER);
         join(4);
 

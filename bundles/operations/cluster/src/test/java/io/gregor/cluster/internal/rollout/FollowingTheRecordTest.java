@@ -126,7 +126,7 @@ class FollowingTheRecordTest extends RecordedCluster {
         assertThat(had(id)).isEmpty();
 
         cluster.node(id).restart();
-        cluster.publish(Set.of(id));
+        cluster.metadata.publish(Set.of(id));
         cluster.pass(10_000);
 
         assertThat(had(id)).containsExactly("1");
@@ -161,7 +161,7 @@ class FollowingTheRecordTest extends RecordedCluster {
 
     @Test
     void theOthersKeepARolloutWhoseLeadingNodeIsLostRightAfterItHasStoredTheRecord() {
-        cluster.afterStore = () -> cluster.node(1).isCutOff = true;
+        cluster.metadata.afterStore = () -> cluster.node(1).isCutOff = true;
 
         rollOut("1");
 
@@ -170,15 +170,27 @@ class FollowingTheRecordTest extends RecordedCluster {
 
     @Test
     void noBrokerKeepsARolloutThatTheControllerDoesNotStore() {
-        cluster.storing = Errors.CLUSTER_AUTHORIZATION_FAILED;
-        assertThat(rollOut("1")).contains("rolled back", "ALTER_CONFIGS");
-        cluster.storing = Errors.REQUEST_TIMED_OUT;
+        cluster.metadata.storing = Errors.INVALID_CONFIG;
+        assertThat(rollOut("1")).startsWith("rolled back");
+        cluster.metadata.storing = Errors.REQUEST_TIMED_OUT;
         assertThat(rollOut("1")).startsWith("incomplete");
 
-        cluster.storing = Errors.NONE;
+        cluster.metadata.storing = Errors.NONE;
         List.of(1, 4).forEach(this::join);
 
         assertThat(List.of(1, 2, 3, 4)).extracting(this::had).containsOnly(List.of());
+    }
+
+    @Test
+    void brokersWithoutTheRightToStoreTheRecordShareItAmongThemselves() {
+        cluster.metadata.storing = Errors.CLUSTER_AUTHORIZATION_FAILED;
+
+        assertThat(rollOut("1")).startsWith("rolled out");
+        join(4);
+
+        assertThat(had(4)).containsExactly("1");
+        assertThat(conditions(1)).singleElement().asString().contains("WARNING", "not in the metadata");
+        assertQuiet();
     }
 
     @Test
@@ -187,7 +199,7 @@ class FollowingTheRecordTest extends RecordedCluster {
         cluster.node(1).secret = null;
         join(1);
         assertThat(rollOut("1")).startsWith("rolled out");
-        assertThat(cluster.pieces).isEmpty();
+        assertThat(cluster.metadata.pieces).isEmpty();
 
         cluster.node(1).secret = SimulatedCluster.SECRET;
         List.of(1, 4).forEach(this::join);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,40 +26,40 @@ class RecordIsSealedTest extends RecordedCluster {
     @ValueSource(strings = {"delete", "replay", "edit", "junk"})
     void whoeverLacksTheSecretChangesNothingThatRuns(String attempt) {
         rollOut("1");
-        String older = cluster.pieces.get(FIRST);
+        String older = cluster.metadata.pieces.get(FIRST);
         rollOut("2");
-        String right = cluster.pieces.get(FIRST);
+        String right = cluster.metadata.pieces.get(FIRST);
 
-        cluster.pieces.compute(FIRST, (key, text) -> switch (attempt) {
+        cluster.metadata.pieces.compute(FIRST, (key, text) -> switch (attempt) {
             case "delete" -> null;
             case "replay" -> older;
             case "edit" -> right.replace("\"digest\":\"2\"", "\"digest\":\"removal\"");
             default -> ":";
         });
-        cluster.storing = Errors.REQUEST_TIMED_OUT;
-        cluster.publish(Set.of());
+        cluster.metadata.storing = Errors.REQUEST_TIMED_OUT;
+        cluster.metadata.publish(Set.of());
         join(4);
-        assertThat(cluster.pieces.get(FIRST)).isNotEqualTo(right);
+        assertThat(cluster.metadata.pieces.get(FIRST)).isNotEqualTo(right);
         assertThat(had(4)).containsExactly("2");
         assertThat(had(1)).containsExactly("1", "2");
 
-        cluster.storing = Errors.NONE;
+        cluster.metadata.storing = Errors.NONE;
         assertQuiet();
-        assertThat(cluster.pieces).containsExactly(Map.entry(FIRST, right));
+        assertThat(cluster.metadata.pieces).containsExactly(Map.entry(FIRST, right));
     }
 
     @Test
     void aBrokerWithAnotherSecretHoldsNoClientAndLeavesTheRecordAlone() {
         rollOut("1");
-        Map<String, String> stored = Map.copyOf(cluster.pieces);
-        cluster.node(3).secret = "somebody's mistake";
+        Map<String, String> stored = Map.copyOf(cluster.metadata.pieces);
+        cluster.node(3).secret = new Password("somebody's mistake");
 
         join(3);
 
         assertThat(holdsClients(3)).isFalse();
         assertThat(serving(3)).containsEntry("masking", "1");
         assertThat(conditions(3)).singleElement().asString().contains("WARNING", "cannot be verified");
-        assertThat(cluster.pieces).isEqualTo(stored);
+        assertThat(cluster.metadata.pieces).isEqualTo(stored);
         assertQuiet();
     }
 
@@ -66,16 +67,16 @@ class RecordIsSealedTest extends RecordedCluster {
     void theSecretIsChangedNodeByNode() {
         rollOut("1");
         List<Integer> all = List.of(3, 2, 1, SimulatedCluster.CONTROLLER);
-        for (String previous : Arrays.asList(SimulatedCluster.SECRET, null)) {
+        for (Password previous : Arrays.asList(SimulatedCluster.SECRET, null)) {
             for (int id : all) {
-                cluster.node(id).secret = "the second secret";
+                cluster.node(id).secret = new Password("the second secret");
                 cluster.node(id).previousSecret = previous;
                 join(id);
-                assertThat(rollOut(id + "-" + previous)).startsWith("rolled out");
+                assertThat(rollOut(id + "-" + (previous == null))).startsWith("rolled out");
                 assertThat(all).flatExtracting(this::conditions).isEmpty();
             }
         }
-        unstarted(4).secret = "the second secret";
+        unstarted(4).secret = new Password("the second secret");
         List.of(1, 2).forEach(id -> cluster.away(id, true));
         join(4);
 
@@ -85,7 +86,7 @@ class RecordIsSealedTest extends RecordedCluster {
     @Test
     void aLargeRecordWithAnyNamesIsStoredInPiecesThatKafkaTakes() {
         rollOut(IntStream.range(0, 500).boxed().collect(Collectors.toMap(i -> " größe 🐞, \\:" + i, i -> "1")));
-        assertThat(cluster.pieces.values())
+        assertThat(cluster.metadata.pieces.values())
                 .hasSizeGreaterThan(1)
                 .allMatch(piece -> piece.length() <= Short.MAX_VALUE && piece.matches("[!-~]+"));
 

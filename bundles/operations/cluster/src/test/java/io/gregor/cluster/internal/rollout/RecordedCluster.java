@@ -79,9 +79,9 @@ abstract class RecordedCluster {
     void assertQuiet() {
         cluster.pass(2 * CatchUp.MAX_PAUSE_MS);
         cluster.nodes.values().forEach(node -> node.calls = 0);
-        int stores = cluster.stores;
+        int stores = cluster.metadata.stores;
         cluster.pass(2 * CatchUp.MAX_PAUSE_MS);
         assertThat(cluster.nodes.values()).allMatch(node -> node.calls == 0);
-        assertThat(cluster.stores).isEqualTo(stores);
+        assertThat(cluster.metadata.stores).isEqualTo(stores);
     }
 }

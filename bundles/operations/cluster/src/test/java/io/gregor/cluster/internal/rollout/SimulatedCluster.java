@@ -8,7 +8,6 @@ import io.gregor.cluster.internal.following.RecordFollower;
 import io.gregor.cluster.internal.following.RecordStatus;
 import io.gregor.cluster.internal.previous.CatchUp;
 import io.gregor.cluster.internal.recorded.RecordKeeper;
-import io.gregor.cluster.internal.recorded.RecordMetadata;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,20 +35,18 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.utils.Time;
 
 /** Three brokers and a controller on one thread, with a clock that moves when a rollout waits. Owned by the test's thread. */
 public final class SimulatedCluster {
     public static final int CONTROLLER = 9;
-    static final String SECRET = "the first secret";
+    static final Password SECRET = new Password("the first secret");
     static final long WAIT_MS = 30_000;
 
     public final ManualTime time = new ManualTime();
@@ -61,19 +57,7 @@ public final class SimulatedCluster {
     /** Where the nodes store their revisions; only rollouts with a subject write there. */
     private final Path homes;
 
-    private long metadataOffset;
-
-    /** The record of plugins in the metadata. */
-    final Map<String, String> pieces = new HashMap<>();
-
-    /** The nodes that are registered with release 0.4. */
-    final List<Integer> older = new ArrayList<>();
-
-    /** The controller's response to a write of the record, and what happens right after one. */
-    Errors storing = Errors.NONE;
-
-    Runnable afterStore = () -> {};
-    int stores;
+    final SimulatedMetadata metadata = new SimulatedMetadata(nodes);
     private final List<Task> tasks = new ArrayList<>();
 
     private record Task(long dueMs, Runnable work) {}
@@ -114,16 +98,7 @@ public final class SimulatedCluster {
         nodes.put(id, node);
         node.isFenced = isAway;
         node.isCutOff = isAway;
-        metadataOffset++;
-        publish(Set.of(id));
-    }
-
-    /** Lets the nodes that can be reached see the metadata. */
-    void publish(Set<Integer> changed) {
-        nodes.values().stream().filter(one -> !one.isCutOff).forEach(one -> {
-            one.seen = Map.copyOf(pieces);
-            one.watchers.forEach(watcher -> watcher.accept(changed));
-        });
+        metadata.publish(Set.of(id));
     }
 
     public String rollOut() {
@@ -164,13 +139,7 @@ public final class SimulatedCluster {
 
     /** Everything around the rollouts of one node. */
     public final class Node
-            implements RolloutHost,
-                    Peers,
-                    Journal,
-                    RolloutKind,
-                    Candidate,
-                    RecordMetadata,
-                    RecordFollower.Surroundings {
+            implements RolloutHost, Peers, Journal, RolloutKind, Candidate, RecordFollower.Surroundings {
         public final int id;
         public final List<JournalEntry> journal = new ArrayList<>();
         final Map<RolloutCall.Step, Runnable> before = new EnumMap<>(RolloutCall.Step.class);
@@ -187,15 +156,13 @@ public final class SimulatedCluster {
         int calls;
         RolloutKind kind = this;
         final FakePlugins plugins = new FakePlugins();
-        String secret = SECRET;
-        String previousSecret;
+        Password secret = SECRET;
+        Password previousSecret;
         RecordFollower follower;
         RecordStatus status;
         private CatchUp catchUp;
         private RecordCalls recordCalls;
-        private Map<String, String> seen = Map.of();
-        private int starts;
-        private final List<Consumer<Set<Integer>>> watchers = new ArrayList<>();
+        int starts;
         private final Map<Errors, Long> results = new EnumMap<>(Errors.class);
         private long requests;
         private long ns;
@@ -212,12 +179,10 @@ public final class SimulatedCluster {
                 catchUp.close();
                 follower.close();
             }
-            watchers.clear();
-            seen = Map.copyOf(pieces);
             Path home = homes.resolve(String.valueOf(id));
             home.toFile().mkdirs();
             RecordKeeper keeper = new RecordKeeper(
-                    home, "cluster", new ClusterSecret(id, password(secret), password(previousSecret), time), this);
+                    home, "cluster", new ClusterSecret(id, secret, previousSecret, time), metadata.newView(id));
             rollouts = new NodeRollouts(this, this, this, List.copyOf(journal), keeper);
             catchUp = new CatchUp(this, this, keeper, rollouts);
             recordCalls = new RecordCalls(this, this, keeper);
@@ -225,10 +190,6 @@ public final class SimulatedCluster {
             status = new RecordStatus(this, keeper, follower);
             follower.start(id == CONTROLLER);
             follower.opened(WAIT_MS);
-        }
-
-        private static Password password(String text) {
-            return text == null ? null : new Password(text);
         }
 
         private boolean sharesSecretWith(Node other) {
@@ -251,44 +212,6 @@ public final class SimulatedCluster {
         @Override
         public boolean lacksGuardrails() {
             return catchUp.lacksGuardrails();
-        }
-
-        @Override
-        public List<Integer> olderNodes() {
-            return older;
-        }
-
-        @Override
-        public Map<String, String> pieces() {
-            return seen;
-        }
-
-        @Override
-        public CompletableFuture<ApiError> store(Map<String, String> changed) {
-            Errors result = isCutOff ? Errors.REQUEST_TIMED_OUT : storing;
-            if (result == Errors.NONE) {
-                stores++;
-                metadataOffset++;
-                changed.forEach((key, value) -> pieces.compute(key, (same, old) -> value));
-                publish(Set.of());
-                afterStore.run();
-            }
-            return CompletableFuture.completedFuture(new ApiError(result));
-        }
-
-        @Override
-        public long offset() {
-            return metadataOffset;
-        }
-
-        @Override
-        public String incarnation(int node) {
-            return "start " + node(node).starts;
-        }
-
-        @Override
-        public void watch(Consumer<Set<Integer>> listener) {
-            watchers.add(listener);
         }
 
         public void resetCounters() {

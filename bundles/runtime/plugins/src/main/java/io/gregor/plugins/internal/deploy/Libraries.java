@@ -257,8 +257,10 @@ public final class Libraries {
                         .toList());
     }
 
-    /** Refuses jars whose imports neither this node nor they themselves can meet. It runs none of their code. */
-    public void checkImports(List<Path> jars) throws RefusedChangeException, IOException {
+    /** Refuses jars whose imports neither this node nor they themselves can meet. It runs none of their code. Returns the
+     * plugins that import something from a {@link #supersede superseded} library which these jars do not offer.
+     */
+    public Set<String> checkImports(List<Path> jars) throws RefusedChangeException, IOException {
         List<PluginBundle> probes = new ArrayList<>();
         try {
             for (Path jar : jars) {
@@ -278,6 +280,11 @@ public final class Libraries {
                     throw parts.installer().unresolved(probe);
                 }
             }
+            return Imports.unmet(
+                    superseded,
+                    probes.stream()
+                            .flatMap(probe -> Stream.ofNullable(probe.bundle()))
+                            .toList());
         } finally {
             probes.stream().flatMap(probe -> Stream.ofNullable(probe.bundle())).forEach(this::uninstallProbe);
         }

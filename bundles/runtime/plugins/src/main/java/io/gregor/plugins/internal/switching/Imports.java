@@ -17,6 +17,7 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleCapability;
+import org.osgi.framework.wiring.BundleRevision;
 import org.osgi.framework.wiring.BundleWire;
 import org.osgi.framework.wiring.BundleWiring;
 
@@ -42,6 +43,19 @@ public final class Imports {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(","));
+    }
+
+    /** The sorted names of the plugins that import something from these libraries which none of their successors offers. */
+    public static Set<String> unmet(List<Bundle> libraries, List<Bundle> successors) {
+        return libraries.stream()
+                .flatMap(library -> wires(library, wiring -> wiring.getProvidedWires(null)))
+                .filter(wire -> successors.stream()
+                        .flatMap(next -> next.adapt(BundleRevision.class).getDeclaredCapabilities(null).stream())
+                        .noneMatch(wire.getRequirement()::matches))
+                .map(wire -> wire.getRequirer().getBundle())
+                .filter(Imports::isPlugin)
+                .map(Bundle::getSymbolicName)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The plugins that these bundles import from, directly or through others, in the order of their installation. */

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -93,8 +94,9 @@ public final class PluginRollouts implements RolloutKind {
                 trials.checkName(name);
             }
             deployment.libraries().supersede(files.superseded());
+            Set<String> stranded;
             try {
-                deployment
+                stranded = deployment
                         .libraries()
                         .checkImports(
                                 files.jars().stream().map(ReceivedFile::content).toList());
@@ -103,7 +105,13 @@ public final class PluginRollouts implements RolloutKind {
             }
             isNeeded = !trial.jars().isEmpty() || !trial.readers().isEmpty();
             boolean isUnread = !isNeeded && files.newCfgs().values().stream().anyMatch(one -> !one.isRemoval());
-            effect = files.effect() + (isUnread ? "; no plugin that serves here reads them" : "");
+            files.all().forEach(one -> stranded.remove(one.subject()));
+            effect = files.effect()
+                    + (isUnread ? "; no plugin that serves here reads them" : "")
+                    + (stranded.isEmpty()
+                            ? ""
+                            : "; warning: plugins=" + String.join(",", stranded)
+                                    + " keep the previous library, which a broker that joins does not get, so roll out their next versions too");
         }
 
         @Override

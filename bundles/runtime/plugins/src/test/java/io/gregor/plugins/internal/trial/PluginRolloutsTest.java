@@ -9,8 +9,10 @@ import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.plugins.internal.FakeFramework;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.shared.properties.PluginFiles;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,12 +53,15 @@ class PluginRolloutsTest {
         framework.deployment.changed(framework.jar(framework.next(NAME)));
         Change removal = rollouts.read(Map.of(RolloutKind.REMOVAL, NAME));
         Change live = rollouts.read(Map.of(RolloutKind.PLUGIN, NAME));
-        assertThat(rollouts.local().copy(NAME, live.value(Change.DIGEST))).map(Change::title).contains(live.title());
+        assertThat(rollouts.local().copy(NAME, live.value(Change.DIGEST)))
+                .map(Change::title)
+                .contains(live.title());
         framework.journal.clear();
 
         rollouts.prepare(removal, TERMS).keep();
 
-        assertThat(home.toFile().list()).containsOnly("copies", "rolled-out", "1.jar.1.removed", "2.jar.1.removed");
+        assertThat(home.toFile().list())
+                .containsOnly("copies", "rolled-out", "serving.json", "1.jar.1.removed", "2.jar.1.removed");
         assertThat(framework.journal).hasSize(1);
         assertThat(framework.deployment.serving(NAME)).isNull();
     }
@@ -140,6 +145,43 @@ class PluginRolloutsTest {
         assertThat(replaced.find(NAME, digests.get(0))).isEmpty();
         Files.writeString(replaced.find(NAME, digests.get(1)).orElseThrow(), "damaged");
         assertThat(replaced.find(NAME, digests.get(1))).isEmpty();
+    }
+
+    @Test
+    void noDigestOfACfgFileTellsItsValuesAndTheUndoBringsBackWhatWasWrittenByHand() throws IOException {
+        Path deployed = Folders.protect(Files.writeString(
+                PluginFolder.createDeploy(home.resolve("deploy")).resolve("a.cfg"), "key=old"));
+        Path next = Folders.protect(
+                Files.writeString(Files.createDirectory(home.resolve("new")).resolve("a.cfg"), "key=new"));
+        Folders.protect(next.getParent());
+        Map<String, String> arguments = Map.of(RolloutKind.PLUGIN, next.toString());
+        Change change = rollouts.read(arguments);
+        assertThat(rollouts.read(arguments).value(Change.DIGEST)).isNotEqualTo(change.value(Change.DIGEST));
+        String guessed = PluginFiles.digest(deployed);
+
+        Candidate rollout = rollouts.prepare(change, TERMS);
+        rollout.keep();
+
+        assertThat(deployed).hasContent("key=new");
+        assertThat(rollouts.read(arguments))
+                .as("the same values keep their digest")
+                .isEqualTo(change);
+        assertThat(rollout.notes().values()).doesNotContain(guessed, PluginFiles.digest(next));
+        Map<String, String> notes = new HashMap<>(rollout.notes());
+        notes.put(EntryContext.UNDONE_ROLLOUT, "abc");
+        rollouts.prepare(rollouts.read(notes), TERMS).keep();
+        assertThat(deployed).hasContent("key=old");
+    }
+
+    @Test
+    void aFileThatLacksTheDigestOfItsRolloutOrComesTwiceIsRefused() throws IOException {
+        Change change = rollouts.read(
+                Map.of(RolloutKind.PLUGIN, framework.jar(framework.next(NAME)).toString()));
+
+        assertThatThrownBy(() -> rollouts.local().check(change.with(Change.DIGEST, "0")))
+                .hasMessageContaining("does not have the digest");
+        assertThatThrownBy(() -> rollouts.prepare(Change.of(List.of(change, change)), TERMS))
+                .hasMessageContaining("hold the same plugin");
     }
 
     @Test

@@ -40,9 +40,7 @@ class UpdaterTest {
     void start(@TempDir Path folder) throws Exception {
         node = new FakeNode(folder);
         node.change("storage");
-        node.parts
-                .report()
-                .journal(Fake.of(Journal.class, (proxy, method, with) -> journal.add((String) with[5])));
+        node.parts.report().journal(Fake.of(Journal.class, (proxy, method, with) -> journal.add((String) with[5])));
         updater = newUpdater();
     }
 
