@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.following;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.cluster.internal.recorded.Revision;
 import io.gregor.cluster.internal.rollout.Missed;
@@ -12,6 +13,7 @@ import io.gregor.internal.rollout.Standing.Kind;
 import io.gregor.shared.keys.GregorConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,12 @@ final class MissedRollouts {
     private final Map<Revision, Standing> problems = new ConcurrentHashMap<>();
 
     /** The revisions whose withdrawn versions are out of service, although their own files have not come. */
-    private final Set<Revision> withdrawn = ConcurrentHashMap.newKeySet();
+    @GuardedBy("this")
+    private final Set<Revision> withdrawn = new HashSet<>();
+
+    /** The version that has served since a revision first failed to come. */
+    @GuardedBy("this")
+    private final Map<Revision, String> meanwhile = new HashMap<>();
 
     MissedRollouts(RolloutHost host, RecordKeeper keeper, RecordCalls calls, NodeRollouts rollouts, StartWait wait) {
         this.host = host;
@@ -102,11 +109,10 @@ final class MissedRollouts {
      * @return whether nothing is left to do
      */
     boolean apply(Supplier<List<Integer>> brokers) {
-        Map<Revision, Standing> standings = compare();
-        acceptChangesByHand(standings);
-        List<Revision> due = due(standings);
+        acceptChangesByHand();
+        List<Revision> due = due(compare());
         problems.keySet().retainAll(due);
-        withdrawn.retainAll(due);
+
         if (due.isEmpty() || rollouts.isInProgress()) {
             return due.isEmpty();
         }
@@ -123,30 +129,37 @@ final class MissedRollouts {
         withdraw(left.stream()
                 .filter(one -> !wait.holdsClients() || !missing.containsKey(one))
                 .toList());
-        Map<Revision, Standing> now = compare();
         problems.keySet().retainAll(left);
         left.forEach(one -> problems.put(
                 one,
-                new Standing(
-                        missing.containsKey(one) ? Kind.MISSING : Kind.FAILED,
-                        Optional.ofNullable(now.get(one)).map(Standing::version).orElse(""),
-                        missing.getOrDefault(one, refused.getOrDefault(one.rollout(), "")))));
+                missing.containsKey(one)
+                        ? new Standing(Kind.MISSING, "", missing.get(one))
+                        : new Standing(Kind.FAILED, "", refused.getOrDefault(one.rollout(), ""))));
+        acceptChangesByHand();
         calls.tidy();
         return left.isEmpty();
     }
 
-    /** An operator who deploys a version of a plugin that does not come has decided for this node. */
-    private void acceptChangesByHand(Map<Revision, Standing> standings) {
-        keeper.applied()
-                .add(standings.entrySet().stream()
-                        .filter(one -> problems.containsKey(one.getKey())
-                                && !one.getValue().version().isEmpty())
-                        .filter(one -> !Objects.requireNonNull(problems.get(one.getKey()))
-                                .version()
-                                .equals(one.getValue().version()))
-                        .map(Map.Entry::getKey)
-                        .filter(one -> calls.copy(one).isEmpty())
-                        .toList());
+    /** An operator who deploys some version of a plugin that does not come has decided for this node. */
+    private synchronized void acceptChangesByHand() {
+        List<Revision> failed = List.copyOf(problems.keySet());
+        meanwhile.keySet().retainAll(failed);
+        withdrawn.removeIf(one -> !keeper.applied().record().lacks(one));
+        if (failed.isEmpty()) {
+            return;
+        }
+        Map<String, Standing> serving =
+                host.plugins().compare(failed.stream().map(Revision::wanted).toList());
+        for (Revision one : failed) {
+            Standing now = Objects.requireNonNull(serving.get(one.subject()));
+            String before = now.kind() == Kind.STARTING ? null : meanwhile.put(one, now.version());
+            if (before != null
+                    && !now.version().isEmpty()
+                    && !before.equals(now.version())
+                    && calls.copy(one).isEmpty()) {
+                keeper.applied().add(List.of(one));
+            }
+        }
     }
 
     private Optional<Missed> fetch(
@@ -172,20 +185,17 @@ final class MissedRollouts {
 
     /** Takes the withdrawn versions out of service for all that has not come, because clients are about to be let in. */
     void withdrawAll() {
-        List<Revision> due = due(compare());
-        withdraw(due);
-        problems.keySet()
-                .removeAll(
-                        due.stream().filter(one -> !one.withdrawn().isEmpty()).toList());
+        withdraw(due(compare()));
     }
 
-    private void withdraw(List<Revision> revisions) {
+    private synchronized void withdraw(List<Revision> revisions) {
         List<Revision> first = revisions.stream()
                 .filter(one -> !one.withdrawn().isEmpty() && !withdrawn.contains(one))
                 .toList();
         if (!first.isEmpty()) {
             host.plugins().withdraw(first.stream().map(Revision::wanted).toList());
             withdrawn.addAll(first);
+            first.forEach(meanwhile::remove);
         }
     }
 }

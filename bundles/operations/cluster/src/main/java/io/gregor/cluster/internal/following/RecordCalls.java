@@ -60,8 +60,9 @@ public final class RecordCalls implements PeerOperation {
      *
      * @param agreeing those that have proved the secret
      * @param refusing how many have refused this node
+     * @param asked how many there are
      */
-    record Survey(List<Integer> agreeing, int refusing) {}
+    record Survey(List<Integer> agreeing, int refusing, int asked) {}
 
     public RecordCalls(RolloutHost host, Peers peers, RecordKeeper keeper) {
         this.host = host;
@@ -93,7 +94,7 @@ public final class RecordCalls implements PeerOperation {
                 refusing += CallFaults.isRefused(fault) ? 1 : 0;
             }
         }
-        return new Survey(agreeing, refusing);
+        return new Survey(agreeing, refusing, calls.size());
     }
 
     /** Finds the file of a revision on this node, or else on one of these brokers. */

@@ -5,6 +5,7 @@ import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.cluster.internal.recorded.Revision;
 import io.gregor.cluster.internal.rollout.NodeRollouts;
 import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.rollout.Standing;
 import io.gregor.internal.rollout.Standing.Kind;
@@ -128,8 +129,8 @@ public final class RecordFollower {
         return wait;
     }
 
-    int nodeId() {
-        return calls.local().id();
+    ClusterNode local() {
+        return calls.local();
     }
 
     Map<Revision, Standing> compare() {
@@ -174,7 +175,7 @@ public final class RecordFollower {
     private boolean round(long reason, int attempt) {
         boolean callsOthers = keeper.hasSecret() && calls.local().roles().contains(Role.BROKER);
         Supplier<RecordCalls.Survey> survey =
-                once(() -> callsOthers ? calls.askBrokers() : new RecordCalls.Survey(List.of(), 0));
+                once(() -> callsOthers ? calls.askBrokers() : new RecordCalls.Survey(List.of(), 0, 0));
         keeper.read();
         recordEarlierRollouts();
         if (!hasAsked) {

@@ -31,11 +31,7 @@ final class RecordRepair {
         }
         RecordCalls.Survey survey = brokers.get();
         Stored stored = keeper.read();
-        // If as many brokers refuse this node as share its secret, the seal may be right and the secret wrong.
-        if (stored == Stored.RIGHT
-                || keeper.known().record().revisions().isEmpty()
-                || (stored == Stored.UNVERIFIED
-                        && survey.refusing() > survey.agreeing().size())) {
+        if (stored == Stored.RIGHT || (stored == Stored.UNVERIFIED && mayBeRight(survey))) {
             return true;
         }
         if (time.hiResClockMs() >= nextMs) {
@@ -50,5 +46,12 @@ final class RecordRepair {
             return keeper.denial().isPresent();
         }
         return false;
+    }
+
+    /** Whether the seal may be right, and this node's secret wrong. A node that knows no rollout needs the word of all brokers. */
+    private boolean mayBeRight(RecordCalls.Survey survey) {
+        return survey.refusing() > survey.agreeing().size()
+                || (keeper.known().record().revisions().isEmpty()
+                        && survey.agreeing().size() < survey.asked());
     }
 }

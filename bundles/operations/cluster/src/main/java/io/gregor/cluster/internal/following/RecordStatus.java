@@ -2,6 +2,7 @@ package io.gregor.cluster.internal.following;
 
 import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.cluster.internal.rollout.RolloutHost;
+import io.gregor.internal.node.Role;
 import io.gregor.internal.rollout.ClusterPlugins;
 import io.gregor.internal.rollout.Standing;
 import io.gregor.internal.status.Condition;
@@ -73,7 +74,13 @@ public final class RecordStatus implements ClusterPlugins, StatusSource {
     /** Whether this node serves without a plugin or a {@code .cfg} file of the record, although nobody has ordered that. */
     public boolean isLacking() {
         return released().isDone()
-                && (follower.lacksGuardrails() || entries().stream().anyMatch(this::isLacking));
+                && (follower.lacksGuardrails()
+                        || knowsNothing()
+                        || entries().stream().anyMatch(this::isLacking));
+    }
+
+    private boolean knowsNothing() {
+        return keeper.known().record().revisions().isEmpty() && keeper.read() == RecordKeeper.Stored.UNVERIFIED;
     }
 
     private boolean isLacking(Entry entry) {
@@ -97,7 +104,8 @@ public final class RecordStatus implements ClusterPlugins, StatusSource {
                         "the record of plugins is not in the metadata, so a new broker gets it only from a running one; let the brokers' principal alter the cluster's settings: "
                                 + reason,
                         "acl:list")));
-        if (stored == RecordKeeper.Stored.UNVERIFIED) {
+        if (stored == RecordKeeper.Stored.UNVERIFIED
+                && (keeper.hasSecret() || follower.local().roles().contains(Role.BROKER))) {
             found.add(Condition.of(
                     Condition.Level.WARNING,
                     GUARD,
@@ -117,7 +125,7 @@ public final class RecordStatus implements ClusterPlugins, StatusSource {
             }
             entries().forEach(entry -> condition(entry).ifPresent(found::add));
         }
-        return found.stream().map(one -> one.at(follower.nodeId())).toList();
+        return found.stream().map(one -> one.at(follower.local().id())).toList();
     }
 
     private Optional<Condition> condition(Entry entry) {

@@ -175,8 +175,13 @@ final class Participant {
     }
 
     /** Applies rollouts that the other nodes have passed: with all checks, but without a trial. Returns why it refuses any, by id. */
-    synchronized Map<String, String> catchUp(List<Missed> all) {
+    synchronized Map<String, String> catchUp(List<Missed> fetched) {
         checkFree();
+        // A later rollout may have passed while the files were on their way.
+        List<Missed> all = fetched.stream()
+                .filter(one ->
+                        one.revisions().stream().noneMatch(keeper.applied().record()::hasLater))
+                .toList();
         Map<String, String> refused = new HashMap<>();
         all.forEach(one -> refusal(one).ifPresent(reason -> refused.put(one.rollout(), reason)));
         List<Missed> taken =

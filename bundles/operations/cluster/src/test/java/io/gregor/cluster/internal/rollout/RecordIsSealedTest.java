@@ -64,6 +64,22 @@ class RecordIsSealedTest extends RecordedCluster {
     }
 
     @Test
+    void aNewBrokerWithAnotherSecretAlertsAndJunkInAClusterWithoutRolloutsIsReplaced() {
+        cluster.metadata.pieces.put(FIRST, "junk");
+        cluster.metadata.publish(Set.of());
+        cluster.pass(10_000);
+        assertThat(conditions(1)).isEmpty();
+
+        rollOut("1");
+        unstarted(4).secret = new Password("somebody's mistake");
+        join(4);
+
+        assertThat(holdsClients(4)).isFalse();
+        assertThat(cluster.node(4).status.isLacking()).isTrue();
+        assertQuiet();
+    }
+
+    @Test
     void theSecretIsChangedNodeByNode() {
         rollOut("1");
         List<Integer> all = List.of(3, 2, 1, SimulatedCluster.CONTROLLER);
