@@ -12,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
  * Lists and manages deployed plugins and trials. A service of {@code plugins}. Shared: any thread; no method blocks.
  */
 public interface Plugins {
+    /** In place of the digest of a version whose file has gone or is being written. */
+    String UNKNOWN_DIGEST = "unknown";
+
     /** All plugins, including broken ones, sorted by name. */
     List<Plugin> list();
 
@@ -51,6 +54,9 @@ public interface Plugins {
 
     /** Finds the copy of a plugin's version with this digest among those that rollouts have replaced. */
     CompletableFuture<Optional<Path>> replaced(String name, String digest);
+
+    /** Yields whether a {@code .cfg} file has the content of this node's copy of the rollout with this salted digest. */
+    CompletableFuture<Boolean> hasRolledOut(Path cfg, String digest);
 
     /**
      * The terms of a trial. Immutable.

@@ -272,6 +272,11 @@ public final class Deployer implements Plugins {
     }
 
     @Override
+    public CompletableFuture<Boolean> hasRolledOut(Path cfg, String digest) {
+        return digests.hasRolledOut(cfg, digest);
+    }
+
+    @Override
     public CompletableFuture<Outcome> trial(Path jar, Terms terms, String who) {
         return command(outcome -> trials.begin(jar, terms, who, outcome));
     }

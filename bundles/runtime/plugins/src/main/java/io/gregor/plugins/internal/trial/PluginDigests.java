@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
 import io.gregor.plugins.internal.deploy.Deployment;
@@ -10,15 +11,26 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells which versions of the plugins a node has. Shared: any thread; the work runs on the deployer thread. */
-public record PluginDigests(Deployment deployment, DeployerQueue deployer, Path history) {
-    /** In place of the digest of a version whose file has gone or is being written. It equals no other. */
-    private static final String UNKNOWN = "unknown";
+public final class PluginDigests {
+    private final Deployment deployment;
+    private final DeployerQueue deployer;
+    private final Path history;
+
+    /** The status asks every few seconds, so each version is read once. Owned by the deployer thread. */
+    private final Map<PluginBundle, String> read = new WeakHashMap<>();
 
     private interface Reading<T> {
         T run() throws IOException;
+    }
+
+    public PluginDigests(Deployment deployment, DeployerQueue deployer, Path history) {
+        this.deployment = deployment;
+        this.deployer = deployer;
+        this.history = history;
     }
 
     /** Yields the digest of each serving plugin, or an empty text for one that follows the release. */
@@ -40,11 +52,23 @@ public record PluginDigests(Deployment deployment, DeployerQueue deployer, Path 
             return "";
         }
         try {
-            return PluginFiles.identity(
-                    deployment.parts().intake().sources().contentOf(version.file(), version.version()));
+            String digest = read.get(version);
+            if (digest == null) {
+                digest = PluginFiles.identity(deployment.contentOf(version));
+                read.put(version, digest);
+            }
+            return digest;
         } catch (IOException unreadable) {
-            return UNKNOWN;
+            return Plugins.UNKNOWN_DIGEST;
         }
+    }
+
+    /** Compares a {@code .cfg} file with the copy that a rollout has left here, so that nobody needs a digest of its values. */
+    public CompletableFuture<Boolean> hasRolledOut(Path cfg, String digest) {
+        return onDeployer(() -> {
+            Optional<Path> sent = new RolledOutPlugins(history).find(String.valueOf(cfg.getFileName()), digest);
+            return sent.isPresent() && SaltedCfg.read(sent.get()).isIn(cfg);
+        });
     }
 
     /** Finds the copy of a version that a rollout has replaced. */
