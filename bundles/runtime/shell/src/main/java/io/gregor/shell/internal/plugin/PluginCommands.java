@@ -11,7 +11,6 @@ import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Need;
-import io.gregor.shared.shell.JsonNames;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.brokers.ClusterAccess;
 import io.gregor.shell.internal.command.ByRole;
@@ -21,7 +20,6 @@ import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.command.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
-import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.rollout.RolloutCommands;
 import io.gregor.shell.internal.rollout.TrialTerms;
 import io.gregor.shell.internal.shipped.ShippedPlugin;
@@ -38,7 +36,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Commands about plugins. Shared: any thread. */
+/** Commands that change plugins. Shared: any thread. */
 @Component(service = {CommandSet.class, PluginCommands.class})
 public final class PluginCommands implements CommandSet {
     private static final String CONTROLLERS = "[--controllers]: includes the nodes that are only controllers";
@@ -65,35 +63,6 @@ public final class PluginCommands implements CommandSet {
     public PluginCommands(@Reference RolloutCommands rollouts, @Reference ClusterAccess cluster) {
         this.cluster = cluster;
         this.rollouts = rollouts;
-    }
-
-    @Command(
-            name = "plugin:list",
-            help = "lists this node's plugins with their version, state and cost, and why any is unusable",
-            arguments = {
-                Table.FILTERS,
-                "[--available]: lists the plugins that come with Gregor instead, and what each does"
-            },
-            example = "plugin:list state=broken",
-            details =
-                    """
-                    `requests` and `errors` count the requests of a plugin's handlers, and `filtered` and `faults` the
-                    calls of its filters. `busyMs` and `allocatedBytes` are the time and memory that it has spent on
-                    requests. For the states, see docs/operate/plugins.md#states.""",
-            readOnly = true,
-            console = Need.DESCRIBE,
-            httpOptions = "--available")
-    @JsonNames({
-        "name version state requests errors filtered faults busyMs allocatedBytes sinceMs file reason trial hangs",
-        "--available: name state about"
-    })
-    public Table list(Invocation call) {
-        if (!call.has("--available")) {
-            return text().list(call.from(0));
-        }
-        Table table = new Table("NAME", "STATE", "ABOUT");
-        shipped().forEach(one -> table.add(one.name(), one.state(present().list()), one.about()));
-        return table.matching(call.from(0));
     }
 
     @Command(
@@ -215,7 +184,7 @@ public final class PluginCommands implements CommandSet {
         return rollouts.runAtOnce(call, change, call.has("--controllers"));
     }
 
-    private List<ShippedPlugin> shipped() {
+    List<ShippedPlugin> shipped() {
         return ShippedPlugin.in(LateServices.require(updates, "the distribution is not known yet")
                 .status()
                 .running()
@@ -231,29 +200,6 @@ public final class PluginCommands implements CommandSet {
                 .orElseThrow(
                         () -> new IllegalArgumentException("plugin=" + Printable.of(call.word(0)) + " must be one of "
                                 + all.stream().map(ShippedPlugin::name).toList() + "; plugin:try takes other jars"));
-    }
-
-    @Command(
-            name = "plugin:show",
-            help = "shows a plugin's services, its metrics by role, the state of its trial, and where it hangs",
-            arguments = "NAME: its symbolic name or the name of its file, as in plugin:list",
-            example = "plugin:show com.example.masking",
-            details =
-                    """
-                    In a trial, `expectedErrorPercent` and `expectedMeanMs` are what the previous version would have
-                    reached with the same requests. A trial started with `--for` has `keptAfterSeconds` in place of
-                    `end`. Once one of the plugin's filters has been called, the trial also has `filterCalls`,
-                    `filterFaults` and `filterMeanMs`. As long as only filters have been called, it has no request
-                    metrics.""",
-            readOnly = true,
-            console = Need.DESCRIBE)
-    @JsonNames("name versions{name version state sinceMs file reason services filters roles{role requests"
-            + " failures errors busyMeanMs answerMeanMs filtered faults filterMeanMs busyMs allocatedBytes}"
-            + " trial{sharePercent maxErrorsPercent maxLatencyFactor begunBy sinceSeconds end requests"
-            + " errors failures meanMs formerRequests expectedErrorPercent expectedMeanMs}}"
-            + " hangs{text thread stack}")
-    public Details show(Invocation call) {
-        return text().details(call.word(0));
     }
 
     @Command(
@@ -382,7 +328,7 @@ public final class PluginCommands implements CommandSet {
         return Details.message(outcome.text());
     }
 
-    private PluginText text() {
+    PluginText text() {
         Map<String, List<FilterRow>> filters = new TreeMap<>();
         ByRole.sorted(dispatchers).forEach((role, view) -> filters.put(role, view.filterRows()));
         return new PluginText(present().list(), filters, Hangs.all());
@@ -392,7 +338,7 @@ public final class PluginCommands implements CommandSet {
         return call.caller().user();
     }
 
-    private Plugins present() {
+    Plugins present() {
         return LateServices.require(plugins, "there are no plugins yet");
     }
 }
