@@ -6,11 +6,15 @@ import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.rollout.ClusterPlugins;
 import io.gregor.internal.status.Condition;
 import io.gregor.internal.status.StatusSource;
 import io.gregor.shared.payload.JsonPayload;
+import io.gregor.shell.internal.plugin.PluginReports;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.raft.RaftManager;
@@ -28,10 +32,14 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class OwnState implements PeerOperation {
     static final String OPERATION = "node.conditions";
 
+    /** The deployer may hang in a plugin, and the status must not. */
+    private static final long DIGESTS_LIMIT_MS = 500;
+
     private final int nodeId;
     private final Readiness readiness;
     private final NodeChecks checks;
     private final ProvidedStatus provided;
+    private final PluginReports reports;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<StatusSource> sources = List.of();
@@ -51,11 +59,13 @@ public final class OwnState implements PeerOperation {
             @Reference NodeConfig config,
             @Reference Readiness readiness,
             @Reference NodeChecks checks,
-            @Reference ProvidedStatus provided) {
+            @Reference ProvidedStatus provided,
+            @Reference PluginReports reports) {
         this.nodeId = config.nodeId();
         this.readiness = readiness;
         this.checks = checks;
         this.provided = provided;
+        this.reports = reports;
     }
 
     /** Needs no secret, because the call only reads, and a cluster without a secret needs a status too. */
@@ -73,6 +83,9 @@ public final class OwnState implements PeerOperation {
     NodeState read() {
         Readiness.State state = readiness.state();
         List<CompletableFuture<ProvidedLines>> ofPlugins = state.isReady() ? provided.ask() : List.of();
+        CompletableFuture<Optional<Map<String, String>>> digests = state.isReady()
+                ? reports.digests(DIGESTS_LIMIT_MS)
+                : CompletableFuture.completedFuture(Optional.empty());
         List<StatusSource> all = new ArrayList<>(sources);
         all.add(() -> here(checks.conditions(state)));
         if (state.isReady()) {
@@ -94,7 +107,11 @@ public final class OwnState implements PeerOperation {
         String unready = state.isReady()
                 ? ""
                 : state.text() + checks.obstacle(state).map(line -> "; " + line).orElse("");
-        return new NodeState(unready, quorumLeader(), found, livePlugins(), unasked);
+        List<String> recorded = state.isReady()
+                ? reports.recorded().stream().map(ClusterPlugins.Entry::subject).toList()
+                : List.of();
+        return new NodeState(
+                unready, quorumLeader(), found, livePlugins(digests.join().orElse(Map.of())), recorded, unasked);
     }
 
     private List<Condition> here(List<Condition> conditions) {
@@ -115,14 +132,17 @@ public final class OwnState implements PeerOperation {
         return leader.isPresent() ? leader.getAsInt() : null;
     }
 
-    private @Nullable List<NodeState.LivePlugin> livePlugins() {
+    private @Nullable List<NodeState.LivePlugin> livePlugins(Map<String, String> digests) {
         Plugins plugins = checks.plugins;
         return plugins == null
                 ? null
                 : plugins.list().stream()
                         .filter(one -> one.state() == Plugins.State.LIVE)
-                        .map(one ->
-                                new NodeState.LivePlugin(one.name(), one.origin() == Plugins.Origin.RUNNING_RELEASE))
+                        .map(one -> new NodeState.LivePlugin(
+                                one.name(),
+                                one.origin() == Plugins.Origin.RUNNING_RELEASE,
+                                one.version(),
+                                digests.get(one.name())))
                         .toList();
     }
 }

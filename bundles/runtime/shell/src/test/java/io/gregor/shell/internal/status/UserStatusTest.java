@@ -146,7 +146,7 @@ class UserStatusTest {
 
     @Test
     void missingPluginIsAProblemOnceMostHaveItAndNoRolloutRuns() {
-        List<NodeState.LivePlugin> audit = List.of(new NodeState.LivePlugin("audit", false));
+        List<NodeState.LivePlugin> audit = List.of(new NodeState.LivePlugin("audit", false, null, null));
         nodes.put(2, answer(2, 1, audit));
         assertThat(status(false).needsOperator()).isFalse();
 
@@ -155,6 +155,44 @@ class UserStatusTest {
 
         reports(1, Condition.of(NOTICE, Condition.ROLLOUT, "", "it runs", "rollout:show"));
         assertThat(checks()).containsExactly("rollout");
+    }
+
+    @Test
+    void versionsThatDifferAreNamedWithTheCommandThatAlignsThem() {
+        serves(1, "2.0", "b");
+        serves(2, "1.0", "a");
+        serves(3, "1.0", "a");
+        assertThat(text()).contains("notice 1 plugin=audit", "than 1.0", "on node 2: plugin:rollout audit");
+
+        serves(3, "3.0", "c");
+        assertThat(text()).contains("plugin:list --cluster audit").doesNotContain("plugin:rollout");
+    }
+
+    @Test
+    void aShippedPluginOfAnotherReleaseIsNoDifference() {
+        serves(1, "0.5.0", "");
+        serves(2, "0.5.1", "");
+        nodes.put(3, answer(3, 1, List.of(new NodeState.LivePlugin("audit", true, null, null))));
+
+        assertThat(checks()).isEmpty();
+    }
+
+    @Test
+    void aPluginOfTheRecordIsLeftToEachNodesOwnLine() {
+        serves(1, "2.0", "b", "audit");
+        serves(2, "1.0", "a", "audit");
+        says(3, List.of(), List.of("audit"));
+
+        assertThat(checks()).isEmpty();
+    }
+
+    private void serves(int id, String version, String digest, String... recorded) {
+        says(id, List.of(new NodeState.LivePlugin("audit", digest.isEmpty(), version, digest)), List.of(recorded));
+    }
+
+    private void says(int id, List<NodeState.LivePlugin> plugins, List<String> recorded) {
+        NodeState state = new NodeState("", 1, List.of(), plugins, recorded, List.of());
+        nodes.put(id, new Answer<>(node(id), Optional.of(state), Optional.empty()));
     }
 
     @ParameterizedTest
@@ -191,7 +229,7 @@ class UserStatusTest {
 
     private static Answer<NodeState> answer(
             int id, Integer leader, List<NodeState.LivePlugin> plugins, Condition... conditions) {
-        byte[] sent = JsonPayload.write(new NodeState("", leader, List.of(conditions), plugins, List.of()));
+        byte[] sent = JsonPayload.write(new NodeState("", leader, List.of(conditions), plugins, null, List.of()));
         return new Answer<>(node(id), Optional.of(JsonPayload.read(sent, NodeState.class)), Optional.empty());
     }
 
